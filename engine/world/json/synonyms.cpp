@@ -45,6 +45,7 @@ const std::vector<Synonyms>& synonyms() {
       {"wipe", "erasedisk formatdisk losedisk destroydisk deletedata cleardisk format rmrf"},
       {"set_disk", "disk slowdisk fsync setsync"},
       {"fail_disk", "diskerror diskfault diskfail ioerror faildisks enospc eio"},
+      {"tear_write", "tear tornwrite torn"},
       {"damage", "corrupt corruption bitflip flipbit bitrot flip"},
       {"snapshot", "compact compaction takesnapshot savesnapshot makesnapshot checkpoint compactlog"},
       {"leave_joint", "leavejointconsensus endjoint finishjoint finalize autoleave"},

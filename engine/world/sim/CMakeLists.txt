@@ -8,7 +8,7 @@ raftarium_module(
     act_checks.cpp acts_in_vain.cpp command.cpp event.cpp faults.cpp fields.cpp names.cpp nemesis.cpp violations.cpp
     frozen_texts.cpp kept_settings.cpp new_settings.cpp operation_steps.cpp operations_plan.cpp timers.cpp wording.cpp
     preference.cpp world_config.cpp acts.cpp checkers_requests.cpp known_bugs.cpp linearizability.cpp
-    choices.cpp known_bug_hits.cpp operation_waits.cpp quantities.cpp client_histories.cpp
+    choices.cpp known_bug_hits.cpp operation_waits.cpp quantities.cpp client_histories.cpp torn_write.cpp
   HEADERS
     agenda.h place.h checkers.h command.h event.h faults.h fields.h kept_settings.h linearizability.h names.h nemesis.h
     network.h packet_network.h packet_network_inl.h quorum.h streams.h violations.h wording.h world.h

@@ -148,6 +148,9 @@ base::Status World::check_resolved(const Command& command) const {
     case Kind::FailDisk:
     case Kind::Damage:
       return check_disk(command);
+    case Kind::TearWrite:
+      if (auto status = running_needed(command.node); !status) return status;
+      return check_disk(command);
     case Kind::Snapshot:
       if (auto status = running_needed(command.node); !status) return status;
       if (member(command.node).node().applied() <=

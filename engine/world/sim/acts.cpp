@@ -8,6 +8,7 @@
 #include "sim/event_digest.h"
 #include "sim/frozen_texts.h"
 #include "sim/kept_settings.h"
+#include "sim/torn_write.h"
 #include "sim/world.h"
 
 namespace raftarium::sim {
@@ -221,6 +222,9 @@ void World::execute(const Command& asked, std::uint32_t action, TransferReason r
     case Kind::FailDisk:
       fail_disk(replica(command.node), command);
       break;
+    case Kind::TearWrite:
+      replica(command.node).tears_next_write = true;
+      break;
     case Kind::Damage:
       damage(command);
       break;
@@ -343,7 +347,14 @@ void World::jump(Replica& r, TimeUs by_us) {
 }
 
 void World::stop(Replica& r, member::Unsynced unsynced) {
-  r.machine.crash(unsynced, random(r.streams.crash).generator());
+  if (unsynced == member::Unsynced::Torn && r.sync && r.sync->is_torn) {
+    storage::MemoryDisk written = r.machine.simulated()->without_faults();
+    r.machine.crash(member::Unsynced::Lost, random(r.streams.crash).generator());
+    keep_half_of_last_entries(written, *r.machine.simulated());
+  } else {
+    r.machine.crash(unsynced, random(r.streams.crash).generator());
+  }
+  r.tears_next_write = false;
   r.process = ProcessState::Crashed;
   if (checking_) checkers_.stopped(r.member());
   r.stopped_by.clear();

@@ -207,6 +207,7 @@ struct Command {
     RemoveServer,  // node (kNone: a failed or the last follower) hands over if it leads, and leaves
     Configure,     // node is restarted with `settings`; kNone: every server, one after the other
     Decide,        // when `message` arrives, its receiver does as `choice` says
+    TearWrite,     // node loses power while it writes its next entry, of which only a part reaches the disk
   };
   Kind kind = Kind::HealAll;
   raft::NodeId node{};
@@ -251,7 +252,7 @@ struct Command {
 
   friend bool operator==(const Command&, const Command&) = default;
 };
-inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::Kind::Decide) + 1;
+inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::Kind::TearWrite) + 1;
 
 // The default name, "S3"; "the leader" for a stand-in. Texts for users take Names::of() instead.
 std::string name(raft::NodeId node);

@@ -389,6 +389,12 @@ ActionRow make_row(Kind kind) {
       return {"set_disk", of_disks(), " {node} sync {sync_min_us}+{sync_mean_us} us"};
     case Kind::FailDisk:
       return {"fail_disk", {node, {&kCall, kNeeded}, {&kFault, kNeeded}}};
+    case Kind::TearWrite:
+      return {"tear_write",
+              {node},
+              " {node}",
+              "{node} will lose power while it writes its next entry.",
+              "Only a part of that record will reach its disk."};
     case Kind::Damage:
       return {"damage",
               {node,

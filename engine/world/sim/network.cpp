@@ -97,6 +97,7 @@ void Network::change(const Command& command) {
     case Kind::RemoveServer:
     case Kind::Configure:
     case Kind::Decide:
+    case Kind::TearWrite:
       CHECK(false, describe(command.kind), " does not change links");
   }
 }

@@ -34,9 +34,11 @@ struct Replica {
   struct Sync {
     storage::Wal::SyncTicket ticket;
     TimeUs ends_us = 0;
+    bool is_torn = false;  // it ends with a power failure
   };
   std::optional<Sync> sync{};  // under way
-  bool settled = false;        // the last tick had nothing to do, and nothing has arrived since
+  bool tears_next_write = false;
+  bool settled = false;  // the last tick had nothing to do, and nothing has arrived since
   ProcessSettings pace{};
   std::vector<Due> waiting{};  // queued work, in order of arrival; the process is working on the first
   std::uint64_t turn = 0;      // number of turns begun, so that an interrupted one is ignored

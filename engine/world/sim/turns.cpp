@@ -24,14 +24,17 @@ using raft::NodeId;
 // sends its messages before that sync, and a follower after it.
 
 void World::run(Replica& r, member::Output& output) {
-  constexpr std::size_t kBacklog = 32;  // more than the replies to a single write
+  constexpr std::size_t kBacklog = 32;            // more than the replies to a single write
+  constexpr TimeUs kShortestTornSyncUs = 50'000;  // long enough to be watched
   r.member().pump(output);
   while (r.member().wants_sync() && r.group_left == 0) {
     const storage::Wal::SyncTicket ticket = r.member().begin_sync();
-    const TimeUs wait_us = draw_sync_us(r, r.streams.sync);
+    const bool is_torn =
+        r.tears_next_write && r.member().node().last_index() > r.member().storage().last_index();
+    const TimeUs wait_us = std::max(draw_sync_us(r, r.streams.sync), is_torn ? kShortestTornSyncUs : 0);
     if (r.blocks && r.waiting.size() >= kBacklog)
       checkers_.hit(KnownBug::NoGroupCommit, r.member().id(), now_us_);
-    r.sync = {ticket, now_us_ + wait_us};
+    r.sync = {ticket, now_us_ + wait_us, is_torn};
     if (wait_us > 0) {
       faults_.add(Fault::SlowSync);
       r.blocks = config_.of(r.member().id()).blocking_storage;
@@ -54,6 +57,9 @@ void World::on_sync(const Due& due) {
   if (r.start != due.number || r.process == ProcessState::Crashed || !r.sync) return;
   if (r.process == ProcessState::Paused) return;  // resume() handles it
   if (r.sync->ends_us > now_us_) return;          // this is a newer sync
+  if (r.sync->is_torn)
+    return execute(
+        {.kind = Command::Kind::Crash, .node = r.member().id(), .unsynced = member::Unsynced::Torn}, 0);
   if (r.takes_turns && !r.blocks) return wait_turn(r, due);
   sync_ended(r);
   if (r.blocks && r.process == ProcessState::Running) go_on(r);
@@ -145,7 +151,7 @@ void World::take_turn(Replica& r, const Due& due) {
       return;
     case Due::Kind::Sync:
       // After a pause, the end of a sync may be reported twice. The second report must not finish the next sync.
-      if (r.sync && r.start == due.number && r.sync->ends_us <= now_us_) sync_ended(r);
+      if (r.sync && r.start == due.number && r.sync->ends_us <= now_us_ && !r.sync->is_torn) sync_ended(r);
       return;
     case Due::Kind::Report:
       return report(r, due);

@@ -394,6 +394,8 @@ constexpr Sentence kWorld[] = {
               (text.find("it is full") != std::string::npos) == disk.full;
      }},
     {"The next {*} of {S}'s disk will fail: {*}.", done<Kind::FailDisk>},
+    {"{S} will lose power while it writes its next entry.", done<Kind::TearWrite>},
+    {"Only a part of that record will reach its disk.", done<Kind::TearWrite>},
     {"A sector of {S}'s disk is zeroed: the one that contains byte {n} of {*}.", done<Kind::Damage>},
     {"One bit of {S}'s disk flips: bit {n} of byte {n} of {*}.", done<Kind::Damage>},
     {"It reads as zeros.", done<Kind::Damage>},

@@ -91,6 +91,8 @@ void describe_request(const lab::StoryLine& line, const sim::World& world, Focus
 Focus::Kind kind_of_topic(lab::Topic topic) {
   switch (topic) {
     case lab::Topic::Action:
+    case lab::Topic::Crash:
+    case lab::Topic::Restart:
     case lab::Topic::Load:
       return Focus::Kind::Action;
     case lab::Topic::PreVote:
@@ -103,6 +105,10 @@ Focus::Kind kind_of_topic(lab::Topic topic) {
       return Focus::Kind::StepDown;
     case lab::Topic::Overwrite:
       return Focus::Kind::Overwrite;
+    case lab::Topic::Recovery:
+    case lab::Topic::SnapshotTaken:
+    case lab::Topic::SnapshotSent:
+    case lab::Topic::SnapshotInstalled:
     case lab::Topic::Other:
       return Focus::Kind::Other;
     case lab::Topic::Violation:

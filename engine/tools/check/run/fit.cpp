@@ -20,6 +20,7 @@ const char* misfit_of_kind(Command::Kind kind) {
       return "the workload lin-kv has only read, write and cas";
     case Kind::FailDisk:
     case Kind::Damage:
+    case Kind::TearWrite:
       return "a program's files cannot be corrupted byte by byte";
     case Kind::Transfer:
     case Kind::Snapshot:

@@ -15,13 +15,14 @@ enum class StageDetail : std::uint8_t {
   NextIndex,
   MatchIndex,
   Votes,
-  Fields
+  Fields,
+  Disks
 };
 
 // In the order of StageDetail.
-inline constexpr std::array kStageDetailNames{"client",      "timers",      "commits",
-                                              "commitIndex", "lastApplied", "nextIndex",
-                                              "matchIndex",  "votes",       "fields"};
+inline constexpr std::array kStageDetailNames{"client",      "timers",    "commits",    "commitIndex",
+                                              "lastApplied", "nextIndex", "matchIndex", "votes",
+                                              "fields",      "disks"};
 
 struct StageDetails {
   std::uint64_t bits = 0;

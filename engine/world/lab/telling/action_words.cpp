@@ -16,7 +16,7 @@ namespace {
 using ActionKind = sim::Command::Kind;
 
 // The keys of the other kinds are English already.
-constexpr std::array<std::pair<ActionKind, std::string_view>, 20> kActionNames{
+constexpr std::array<std::pair<ActionKind, std::string_view>, 21> kActionNames{
     {{ActionKind::Put, "write"},
      {ActionKind::Load, "client load"},
      {ActionKind::HealAll, "heal all"},
@@ -31,6 +31,7 @@ constexpr std::array<std::pair<ActionKind, std::string_view>, 20> kActionNames{
      {ActionKind::Jump, "clock jump"},
      {ActionKind::SetDisk, "set disk"},
      {ActionKind::FailDisk, "disk error"},
+     {ActionKind::TearWrite, "tear next write"},
      {ActionKind::Damage, "corrupt disk"},
      {ActionKind::LeaveJoint, "leave joint configuration"},
      {ActionKind::SetProcess, "set process"},

@@ -353,6 +353,10 @@ Topic topic_of(const raft::Event& event) {
       return Topic::Overwrite;
     case RaftKind::CommitAdvanced:
       return Topic::Commit;
+    case RaftKind::SnapshotSent:
+      return Topic::SnapshotSent;
+    case RaftKind::SnapshotRestored:
+      return Topic::SnapshotInstalled;
     case RaftKind::VoteRefused:
     case RaftKind::ProbeBack:
       return Topic::Detail;
@@ -366,6 +370,8 @@ Topic topic_of(const sim::Event& event) {
   switch (event.kind) {
     case Kind::Acted:
       if (event.command->kind == sim::Command::Kind::Load) return Topic::Load;
+      if (event.command->kind == sim::Command::Kind::Crash) return Topic::Crash;
+      if (event.command->kind == sim::Command::Kind::Restart) return Topic::Restart;
       return sim::is_of_clients(event.command->kind) ? Topic::Request : Topic::Action;
     case Kind::Raft:
       return topic_of(event.raft);
@@ -373,6 +379,10 @@ Topic topic_of(const sim::Event& event) {
       return Topic::Retry;
     case Kind::RequestDone:
       return Topic::Reply;
+    case Kind::Recovered:
+      return Topic::Recovery;
+    case Kind::SnapshotMade:
+      return Topic::SnapshotTaken;
     case Kind::Violated:
       return Topic::Violation;
     case Kind::Lost:
@@ -401,7 +411,8 @@ std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
         event.kind == sim::Event::Kind::Lost && event.loss != sim::LossReason::NetworkFull;
     lines.back().is_violation = event.kind == sim::Event::Kind::Violated;
     lines.back().topic = topic_of(event);
-    lines.back().index = event.raft.entry.index;
+    lines.back().index =
+        event.kind == sim::Event::Kind::SnapshotMade ? event.message_index : event.raft.entry.index;
     lines.back().request = lines.back().topic == Topic::Request ? world.requests().size() : event.request;
   }
   tell_mistakes(world, lines);

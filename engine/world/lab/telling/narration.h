@@ -14,8 +14,10 @@ namespace raftarium::lab {
 
 // What a line is about, for a screen that has room for only one line.
 enum class Topic : std::uint8_t {
-  Detail,   // such as a lost message or a refused vote
-  Action,   // of the scenario or the user, except those of clients
+  Detail,  // such as a lost message or a refused vote
+  Action,  // of the scenario or the user, except those below
+  Crash,
+  Restart,
   Load,     // clients begin to send many requests
   Request,  // of a single client
   Retry,
@@ -26,7 +28,11 @@ enum class Topic : std::uint8_t {
   Leader,
   StepDown,
   Overwrite,
-  Other,  // rare and notable: a snapshot, a membership change, a transfer, a disk failure, a mistake
+  Recovery,  // a restart has repaired the log
+  SnapshotTaken,
+  SnapshotSent,
+  SnapshotInstalled,
+  Other,  // rare and notable: a membership change, a transfer, a disk failure, a mistake
   Violation,
 };
 
@@ -47,7 +53,7 @@ struct StoryLine {
   bool is_lost_message = false;
   bool is_violation = false;
   Topic topic = Topic::Detail;
-  raft::Index index{};        // Commit: the entry; Overwrite: the first one
+  raft::Index index{};        // Commit: the entry; Overwrite: the first one; of a snapshot: the last one
   std::uint64_t request = 0;  // Request, Retry and Reply
 };
 

@@ -1,0 +1,13 @@
+#pragma once
+// A power failure that is sure to tear a record. One that keeps random sectors seldom does, because most records fit
+// into one sector.
+
+#include "storage/memory_disk.h"
+
+namespace raftarium::sim {
+
+// Puts the log of `written` on `disk`, up to the middle of its last record of entries. Does nothing if that record is
+// on `disk` already. REQUIRES: `written` is a copy of `disk` without faults, from just before it lost all unsynced data.
+void keep_half_of_last_entries(storage::MemoryDisk& written, storage::MemoryDisk& disk);
+
+}  // namespace raftarium::sim
