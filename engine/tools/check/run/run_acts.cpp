@@ -221,6 +221,7 @@ void Run::execute(const sim::Command& command) {
     case Act::RemoveServer:
     case Act::Configure:
     case Act::Decide:
+    case Act::TearWrite:
     case Act::SetProcess:
       CHECK(false, "check_fit() must refuse ", sim::describe(command.kind));
   }
