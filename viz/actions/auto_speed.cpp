@@ -56,8 +56,8 @@ std::optional<std::int64_t> next_plan_us(const lab::Timeline& timeline, std::int
 bool brings_counted_reply(const sim::World& world, const Focus& focus) {
   constexpr std::size_t kMaxVoters = 7;
   const sim::Event& event = world.events().front();
-  return focus.kind >= Focus::Kind::Request && focus.kind <= Focus::Kind::Election &&
-         event.kind == sim::Event::Kind::Delivered && raft::is_response(event.message_type) &&
+  return traits_of(focus.kind).counts_replies && event.kind == sim::Event::Kind::Delivered &&
+         raft::is_response(event.message_type) &&
          event.apparent_type() != raft::MessageType::MsgHeartbeatResp &&
          world.members().size() <= kMaxVoters;
 }

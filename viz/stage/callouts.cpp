@@ -84,8 +84,13 @@ Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& r
   if (style.is_floating) text = server_name(stage.frame, member.id) + ": " + row.text;
   if (style.is_brief && row.tone == Tone::Harm) text = fitted_lines(pen, text, 12 * stage.small, 3);
   const Vec2 words{steady_width(pen, text), wrapped_height(pen, 1e6F, text) + 2};
-  const bool has_cell = row.kind == Kind::Lost && !stage.rows && !style.is_floating;
-  const Vec2 sign = has_cell       ? Vec2{76, 24} * stage.scale()
+  // A row keeps a lost entry in its column until another one takes it.
+  const bool has_cell = row.kind == Kind::Lost && !style.is_floating &&
+                        (!stage.rows || (style.is_in_line && row.tone != Tone::Harm &&
+                                         ghosts_of(member).front().index <= member.status.last_index));
+  const float cell_height =
+      stage.rows ? std::min(24 * stage.scale(), stage.matrix.row - 2) : 24 * stage.scale();
+  const Vec2 sign = has_cell       ? Vec2{76 * stage.scale(), cell_height}
                     : row.bar >= 0 ? Vec2{100, kBarHeight}
                                    : size_of_tally(stage, row.tally, style.tally);
   const Vec2 size = style.is_in_line

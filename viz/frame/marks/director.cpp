@@ -64,15 +64,15 @@ double FlashGuard::Watched::next_change_s() const {
 
 bool FlashGuard::pass(double clock_s, Frame& frame) {
   const std::size_t servers = frame.members.size();
-  const auto colours = [&](std::size_t i) {
-    return i < servers ? colours_of(frame.members[i]) : colours_of(frame.links);
-  };
+  std::array<std::uint64_t, sim::kMaxMembers + 1> colours{};
+  for (std::size_t i = 0; i < servers; ++i) colours.at(i) = colours_of(frame.members[i]);
+  colours.at(servers) = colours_of(frame.links);
   if (watched_.size() != servers + 1) {
     watched_.assign(servers + 1, {});
-    for (std::size_t i = 0; i <= servers; ++i) watched_[i].colours = colours(i);
+    for (std::size_t i = 0; i <= servers; ++i) watched_[i].colours = colours.at(i);
   }
   for (std::size_t i = 0; i <= servers; ++i) {
-    if (clock_s >= watched_[i].next_change_s() || watched_[i].colours == colours(i)) continue;
+    if (clock_s >= watched_[i].next_change_s() || watched_[i].colours == colours.at(i)) continue;
     frame.members = held_.members;
     frame.links = held_.links;
     frame.islands = held_.islands;
@@ -82,7 +82,7 @@ bool FlashGuard::pass(double clock_s, Frame& frame) {
   bool has_changed = false;
   for (std::size_t i = 0; i <= servers; ++i) {
     Watched& one = watched_[i];
-    if (std::exchange(one.colours, colours(i)) == colours(i)) continue;
+    if (std::exchange(one.colours, colours.at(i)) == colours.at(i)) continue;
     one.changed_s = {clock_s, one.changed_s[0], one.changed_s[1]};
     has_changed = true;
   }

@@ -15,15 +15,24 @@ namespace {
 using Lasts = FocusKind::Lasts;
 
 constexpr std::array<FocusKind, static_cast<std::size_t>(Focus::Kind::Violation) + 1> kFocusKinds{{
-    {Focus::Kind::None, Lasts::UntilDone, 2, 0},       {Focus::Kind::State, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::Repair, Lasts::UntilDone, 2, 0},     {Focus::Kind::Load, Lasts::Summary, 2, 0},
-    {Focus::Kind::Campaigns, Lasts::Summary, 2, 0},    {Focus::Kind::Churn, Lasts::Summary, 2, 0},
-    {Focus::Kind::Action, Lasts::Moment, 2, 0},        {Focus::Kind::Request, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::Retry, Lasts::UntilDone, 2, 0},      {Focus::Kind::Reply, Lasts::Moment, 2, 0},
-    {Focus::Kind::Commit, Lasts::Moment, 2, 1.2},      {Focus::Kind::PreVote, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::Election, Lasts::UntilDone, 2, 0},   {Focus::Kind::Other, Lasts::Moment, 2, 0},
-    {Focus::Kind::Leader, Lasts::Moment, 3, 1.8},      {Focus::Kind::StepDown, Lasts::Moment, 3, 2.2},
-    {Focus::Kind::Overwrite, Lasts::Moment, 3.5, 2.2}, {Focus::Kind::StaleRead, Lasts::Moment, 4, 2.5},
+    {Focus::Kind::None, Lasts::UntilDone, 2, 0},
+    {Focus::Kind::State, Lasts::UntilDone, 2, 0},
+    {Focus::Kind::Repair, Lasts::UntilDone, 2, 0},
+    {Focus::Kind::Load, Lasts::Summary, 2, 0},
+    {Focus::Kind::Campaigns, Lasts::Summary, 2, 0},
+    {Focus::Kind::Churn, Lasts::Summary, 2, 0},
+    {Focus::Kind::Action, Lasts::Moment, 2, 0},
+    {Focus::Kind::Request, Lasts::UntilDone, 2, 0, true},
+    {Focus::Kind::Retry, Lasts::UntilDone, 2, 0, true},
+    {Focus::Kind::Reply, Lasts::Moment, 2, 0, true},
+    {Focus::Kind::Commit, Lasts::Moment, 2, 1.2, true},
+    {Focus::Kind::PreVote, Lasts::UntilDone, 2, 0, true},
+    {Focus::Kind::Election, Lasts::UntilDone, 2, 0, true},
+    {Focus::Kind::Other, Lasts::Moment, 2, 0},
+    {Focus::Kind::Leader, Lasts::Moment, 3, 1.8},
+    {Focus::Kind::StepDown, Lasts::Moment, 3, 2.2},
+    {Focus::Kind::Overwrite, Lasts::Moment, 3.5, 2.2},
+    {Focus::Kind::StaleRead, Lasts::Moment, 4, 2.5},
     {Focus::Kind::Violation, Lasts::Moment, 4, 2.5},
 }};
 

@@ -64,8 +64,9 @@ struct FocusKind {
   };
   Focus::Kind kind;
   Lasts lasts;
-  double reading_s;  // real seconds for which its caption stays, at least
-  double still_s;    // of those, automatic speed stops time for this long
+  double reading_s;             // real seconds for which its caption stays, at least
+  double still_s;               // of those, automatic speed stops time for this long
+  bool counts_replies = false;  // the stage has a tally meanwhile, so replies should arrive one by one
 };
 const FocusKind& traits_of(Focus::Kind kind);
 inline bool is_turning_point(const Focus& focus) { return focus.kind >= Focus::Kind::Leader; }
