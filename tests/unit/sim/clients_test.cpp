@@ -189,6 +189,25 @@ TEST_CASE("without a majority a request's outcome is unknown, at its deadline") 
   EXPECT(newest(world).attempts > 2);
 }
 
+TEST_CASE(
+    "with client_failover, a request leaves the minority whose follower redirects to its old leader") {
+  for (const bool fails_over : {false, true}) {
+    WorldConfig config;
+    use_dialect(BaseDialect::Paper, config);
+    config.check_quorum = false;
+    config.client_failover = fails_over;
+    World world = make(config);
+    apply(world, act(Kind::Timeout, NodeId(1)));
+    run_for(world, kSecond);
+    REQUIRE(world.leader() == NodeId(1));
+    apply(world, partition({{NodeId(1), NodeId(2)}, {NodeId(3), NodeId(4), NodeId(5)}}));
+    run_for(world, kSecond);
+    apply(world, put("x", "5"));
+    run_for(world, 5 * kSecond);
+    EXPECT(newest(world).state == (fails_over ? RequestState::Committed : RequestState::Unknown));
+  }
+}
+
 TEST_CASE("unknown may still become true: the entry commits after the client gave up") {
   WorldConfig config;
   config.members = 3;

@@ -202,6 +202,30 @@ TEST_CASE("if the disk fails after a pause, the remaining held messages are lost
   EXPECT(violations(world).empty());
 }
 
+TEST_CASE("tear_write always tears the next entry, and the restart cuts it off without losing a write") {
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    CAPTURE(seed);
+    World world = elected(3, seed);
+    run_for(world, kSecond);
+    const raft::NodeId torn = seed % 2 == 0 ? world.leader() : follower(world);
+    const raft::Index last = world.member(torn).node().last_index();
+    apply(world, act(Kind::TearWrite, torn));
+    run_for(world, kSecond);
+    EXPECT(world.process(torn) == ProcessState::Running);
+    apply(world, put("x", std::string(seed * seed * 3, 'v'), world.leader()));
+    run_for(world, kSecond);
+    REQUIRE(world.process(torn) == ProcessState::Crashed);
+    EXPECT(refusal(world, act(Kind::TearWrite, torn)).find("is crashed") != std::string::npos);
+    apply(world, act(Kind::Restart, torn));
+    EXPECT(world.member(torn).storage().report().torn.has_value());
+    EXPECT(world.member(torn).node().last_index() == last);
+    run_for(world, 3 * kSecond);
+    EXPECT(world.process(torn) == ProcessState::Running);
+    EXPECT(stores_equal(world));
+    EXPECT(violations(world).empty());
+  }
+}
+
 TEST_CASE("a full disk stops a member until there is space, and loses no acknowledged write") {
   World world = elected(3);
   const raft::NodeId node = follower(world);
