@@ -15,10 +15,10 @@ raftarium_module(
     frame/causality.cpp frame/conflicts.cpp frame/consequence.cpp frame/disk_view.cpp frame/entry_words.cpp
     frame/find.cpp frame/frame.cpp frame/frame_json.cpp frame/health.cpp frame/linearization.cpp frame/lit_rules.cpp
     frame/log_past.cpp frame/mechanisms.cpp frame/message_words.cpp frame/metrics.cpp frame/next.cpp frame/origin.cpp
-    frame/progress.cpp frame/quorum.cpp frame/step_weight.cpp frame/summary.cpp frame/veil.cpp
+    frame/progress.cpp frame/quorum.cpp frame/step_weight.cpp frame/stored_log.cpp frame/summary.cpp frame/veil.cpp
     frame/marks/callouts.cpp frame/marks/caption.cpp frame/marks/causes.cpp frame/marks/decision.cpp
     frame/marks/director.cpp frame/marks/evidence.cpp frame/marks/focus.cpp frame/marks/focus_words.cpp
-    frame/marks/harm.cpp frame/marks/verdicts.cpp
+    frame/marks/disk_words.cpp frame/marks/harm.cpp frame/marks/verdicts.cpp
     actions/acts.cpp actions/auto_speed.cpp actions/commands.cpp actions/controls.cpp actions/exports.cpp
     actions/forms.cpp actions/held_keys.cpp actions/keyboard.cpp actions/library.cpp actions/link_view.cpp
     actions/log_table.cpp actions/offers.cpp actions/offers_chance.cpp actions/palette.cpp actions/playback.cpp
@@ -29,7 +29,7 @@ raftarium_module(
     stage/logs.cpp stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_row.cpp stage/members.cpp stage/messages.cpp
     stage/offers.cpp stage/plates.cpp stage/pointers.cpp stage/regions.cpp stage/ring_layout.cpp stage/label_placer.cpp
     stage/rows.cpp stage/shapes.cpp stage/site_layout.cpp stage/sites.cpp stage/stage.cpp stage/tally.cpp
-    stage/words.cpp
+    stage/disks.cpp stage/words.cpp
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/topbar.cpp panels/bars/transport.cpp
     panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp panels/cards/card_suggestions.cpp
     panels/cards/round.cpp panels/cards/step_bar.cpp panels/cards/welcome.cpp

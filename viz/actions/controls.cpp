@@ -147,6 +147,8 @@ std::vector<Control> make_controls() {
               Toggle{[](Selection& s) -> bool& { return s.story.names_rules; }, Tab::Story}},
       Control{"rows", "Arrange the stage as rows or as a ring", "", "", "Shift + O", "",
               Toggle{[](Selection& s) -> bool& { return s.stage.rows; }}},
+      Control{"disks_on_stage", "Show or hide the disks on the stage", "", "", "", "",
+              Toggle{[](Selection& s) -> bool& { return s.stage.shows_disks; }}},
       Control{"dock", "Enlarge or shrink the panel under the stage", "", text::kDockHigh, "O", "",
               Toggle{[](Selection& s) -> bool& { return s.dock.high; }}},
       Control{"stores", "Show the stores side by side, or the clients' requests", "", "", "", "",

@@ -101,6 +101,11 @@ std::string take(std::string_view name, std::string_view value, const Frame& fra
     if (value != "ring" && value != "rows") return refused("ring or rows");
     selection.stage.rows = value == "rows";
   }
+  if (name == "disks") {
+    if (value != "on" && value != "off") return refused("on or off");
+    selection.stage.shows_disks = value == "on";
+    selection.stage.hides_disks = value == "off";
+  }
   if (name == "server")
     return take_server(value, frame, selection) ? "" : refused("a server of this cluster, as S1");
   if (name == "link")
@@ -150,6 +155,8 @@ std::string view_in_link(const Selection& selection) {
   if (selection.answer != nullptr) add("answer", selection.answer->answer->id);
   if (tab != Selection().tab || selection.dock.is_open) add("tab", dock_tab(tab).name);
   if (selection.stage.rows) add("stage", "rows");
+  if (selection.stage.shows_disks || selection.stage.hides_disks)
+    add("disks", selection.stage.shows_disks ? "on" : "off");
   if (selection.chosen) {
     if (selection.message != 0) {
       add("message", std::to_string(selection.message));

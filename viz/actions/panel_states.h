@@ -144,6 +144,9 @@ struct Gesture {
 struct StageView {
   static constexpr float kMostZoom = 6;
   bool rows = false;  // the servers stand in rows beside their logs, and not in a ring
+  // If neither is set, the disks appear when they matter.
+  bool shows_disks = false;
+  bool hides_disks = false;
   float zoom = 1;
   Vec2 pan;
   std::optional<Subject> wanted;         // the next picture enlarges it

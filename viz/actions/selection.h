@@ -69,6 +69,7 @@ struct Selection {
   bool shows_code() const { return (narrow ? tab : side) == Tab::Code; }
   bool shows_answer() const { return (narrow ? tab : side) == Tab::Answer; }
   bool wants_dock() const { return dock.is_open || dock.high || tab != Tab::Logs || (narrow && violation); }
+  bool may_show_disks() const { return stage.shows_disks || guide.details.has_value(); }
   void close_dock() {
     tab = Tab::Logs;
     dock.is_open = dock.high = false;

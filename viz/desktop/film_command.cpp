@@ -63,8 +63,8 @@ base::Result<const VideoFormat*> video_format_of(const std::string& path) {
 base::Status check_selection(const std::string& view) {
   for (const std::string& part : CLI::detail::split(view, '&')) {
     const std::string name = part.substr(0, part.find('='));
-    const auto known = {"server", "link", "message", "request", "entry", "tab",     "side",
-                        "stage",  "v",    "t",       "paused",  "with",  "compare", ""};
+    const auto known = {"server", "link", "message", "request", "entry", "tab",     "side", "stage",
+                        "disks",  "v",    "t",       "paused",  "with",  "compare", ""};
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
     return base::Error{
         "--select: expected server=S3, link=S1-S2, message=12, request=3 or entry=5, got \"" +

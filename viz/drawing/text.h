@@ -234,7 +234,7 @@ inline constexpr const char* kNemesis =
     "Injects twenty random faults: crashes, pauses, partitions and clock faults. A majority always stays up.";
 inline constexpr const char* kRandomPartition = "Cuts off half of the servers, chosen at random.";
 inline constexpr const char* kRecordDurable = "Synced: survives a power failure.";
-inline constexpr const char* kRecordCached = "Only in the page cache: a power failure now would lose it.";
+inline constexpr const char* kRecordCached = "Only in the page cache: a power failure now may lose it.";
 
 // Acts on a clock
 inline constexpr const char* kFastClock = "The clock runs 50 % fast, so timers fire early.";

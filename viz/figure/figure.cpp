@@ -259,10 +259,17 @@ void Figure::refresh() {
   until_us_ = std::max(until_us_, timeline_->now_us());
   const lab::AnswerStep* reached = follows_step() && !playback_.playing() ? &step_->marks : nullptr;
   frame_ = step_ ? answer_frame(*timeline_, selection_, reached, std::move(frame_))
-                 : build_frame(
-                       *timeline_,
-                       {raft::kNone, selection_.logs.from, false, false, false, {}, !playback_.playing()},
-                       std::move(frame_));
+                 : build_frame(*timeline_,
+                               {raft::kNone,
+                                selection_.logs.from,
+                                false,
+                                false,
+                                false,
+                                {},
+                                !playback_.playing(),
+                                {},
+                                selection_.may_show_disks()},
+                               std::move(frame_));
   if (!follows_step()) director_.direct(*timeline_, playback_.clock(), frame_);
   if (step_) frame_.focus.reset();  // the step has a sentence of its own
   if (side_by_side_) side_by_side_->follow(*timeline_, frame_);

@@ -29,6 +29,7 @@ Frame answer_frame(const lab::Timeline& timeline, const Selection& selection,
   looking.entry = selection.logs.from;
   looking.trace = dock_tab(selection.tab).needs == DockTab::Needs::Trace;
   looking.decision = reached != nullptr;
+  looking.disks = selection.may_show_disks();
   Frame frame = build_frame(timeline, looking, std::move(last));
   frame.scenario_description.clear();
   if (reached != nullptr) mark_answer_step(*reached, frame);

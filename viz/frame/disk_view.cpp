@@ -9,6 +9,7 @@
 
 #include "base/check.h"
 #include "storage/wal_reader.h"
+#include "viz/frame/entry_words.h"
 
 namespace raftarium::viz {
 namespace {
@@ -33,8 +34,11 @@ std::string text_of_record(const storage::WalRecord& record, const sim::Names& n
       raft::Term term;
       while (reader.next(entry)) term = entry.term;
       const std::uint64_t last = first + reader.count() - 1;
-      return (first == last ? number(first) : number(first) + " … " + number(last)) + " of term " +
-             number(term.value());
+      if (first != last)
+        return "indexes " + number(first) + "–" + number(last) + ", term " + number(term.value());
+      if (!reader.complete() || entry.index.value() != first) return "index " + number(first);
+      return (entry.data.size() == 0 ? "no-op" : view_of_entry(entry, names).text) + " at index " +
+             number(first) + ", term " + number(term.value());
     }
     case Type::HardState: {
       const raft::HardState state = storage::decode_hard_state(record.payload.span(), ok);

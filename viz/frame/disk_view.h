@@ -26,7 +26,7 @@ struct RecordView {
   std::uint64_t bytes = 0;
   std::uint64_t save = 0;
   std::string type;                                         // "entries"
-  std::string text;                                         // "4 … 6 of term 2"
+  std::string text;                                         // "x=2 at index 4, term 2"
   bool durable = true;                                      // would survive a power failure
   std::string wrong;                                        // why it cannot be read; empty if it can
   std::vector<std::pair<std::string, std::string>> fields;  // of its header, in the order of the bytes
@@ -42,7 +42,7 @@ struct DiskView {
   std::vector<RecordView> records;  // the last kRecordsShown, oldest first
   std::uint64_t records_before = 0;
   std::string damage;  // why the log cannot be read to its end, or what is torn; empty if it is sound
-  std::uint64_t unsynced = 0;  // records that a power failure would destroy
+  std::uint64_t unsynced = 0;  // records that a power failure may destroy
   sim::DiskSettings settings;
   std::int64_t sync_ends_us = 0;  // 0 if no sync is under way
   std::uint64_t writes = 0;

@@ -20,6 +20,7 @@
 #include "viz/frame/marks/harm.h"
 #include "viz/frame/next.h"
 #include "viz/frame/quorum.h"
+#include "viz/frame/stored_log.h"
 
 namespace raftarium::viz {
 namespace {
@@ -134,6 +135,13 @@ raft::Index first_shown(const sim::World& world, raft::Index looked_at) {
   return looked_at.value() <= kBefore ? raft::Index(1) : looked_at - kBefore;
 }
 
+std::vector<kv::KeyValue> store_in(const raft::Snapshot& snapshot) {
+  constexpr std::size_t kMaxBytes = 256 << 10;
+  if (snapshot.data.size() > kMaxBytes) return {};
+  const auto store = kv::Store::restore(snapshot.data);
+  return store ? store->range("", "", kKeysShown) : std::vector<kv::KeyValue>();
+}
+
 MemberView view_member(const sim::World& world, raft::NodeId id, raft::Index from, MemberView before,
                        raft::Index& first_new) {
   const member::Member& member = world.member(id);
@@ -151,7 +159,12 @@ MemberView view_member(const sim::World& world, raft::NodeId id, raft::Index fro
     if (member.storage().term(entry->index).term == entry->term) break;
     view.durable = entry->index - 1;
   }
-  if (const auto saved = member.storage().snapshot().snapshot) view.saved_index = saved->index;
+  if (const auto saved = member.storage().snapshot().snapshot) {
+    view.saved_index = saved->index;
+    view.saved_store =
+        saved->index == before.saved_index ? std::move(before.saved_store) : store_in(*saved);
+  }
+  view.storage = std::move(before.storage);
   view.disk = world.disk_settings(id);
   view.stopped_by = world.stopped_by(id);
   if (const storage::MemoryDisk* disk = world.disk(id)) {
@@ -409,6 +422,7 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   for (std::size_t i = 0; i < before.members.size(); ++i)
     frame.members.push_back(
         view_member(world, world.members()[i], from, std::move(before.members[i]), first_new));
+  add_stored_logs(timeline, looking.disks, frame);
   mark_retries(timeline, first_new, frame);
   add_log_past(timeline.history(), frame);
   frame.configuration = configuration_of(frame.members);

@@ -66,6 +66,17 @@ struct Harm {
   bool any() const { return !lost.empty() || !kept.is_zero() || !value.empty() || !note.empty(); }
 };
 
+struct StoredLog;     // stored_log.h
+struct CrashOutcome;  // the same
+
+// A server's disk, and what has just happened to it.
+struct StorageView {
+  std::shared_ptr<const StoredLog> log;       // null unless it is down, or disks are notable or requested
+  std::shared_ptr<const CrashOutcome> crash;  // null unless it is down or has just restarted
+  std::uint64_t restart_event = 0;            // 0 unless that is recent
+  bool tears_next_write = false;              // the same
+};
+
 struct MemberView {
   raft::NodeId id;
   Process process = Process::Running;
@@ -105,7 +116,9 @@ struct MemberView {
   } known{};
   const char* condition = nullptr;  // shown instead of the role, such as "not started"; usually null
   Harm harm{};
-  raft::Index saved_index{};  // of its newest snapshot, which may be ahead of the compaction
+  raft::Index saved_index{};                // of its newest snapshot, which may be ahead of the compaction
+  std::vector<kv::KeyValue> saved_store{};  // in that snapshot, like `store`; empty if it is very large
+  StorageView storage{};
 };
 
 // Role of a member in a configuration.
@@ -269,6 +282,7 @@ struct Frame {
   std::vector<lab::BranchView> branches;
   lab::BranchId branch = 0;
   std::optional<DiskView> disk;  // of the member that was requested
+  raft::NodeId notable_disk;     // it is slow, or its unsynced data has met a crash; usually kNone
   std::vector<Annotation> annotations;
   RuleAccess rule_access = RuleAccess::None;
   std::shared_ptr<const LitRules> rules;         // null unless they were requested and are allowed
@@ -300,6 +314,7 @@ struct Looking {
   RulesLooking rules{};              // for add_lit_rules()
   bool decision = false;             // includes the last decision, which takes a short replay
   std::optional<PlayClock> clock{};  // for the Director
+  bool disks = false;                // includes StorageView::log of every server
   friend bool operator==(const Looking&, const Looking&) = default;
 };
 inline constexpr std::uint64_t kEntriesShown = 160;  // of each log

@@ -22,7 +22,7 @@ const Frame& ClusterScreen::frame() {
   return source_->frame({needs == DockTab::Needs::Disk ? selection_.member : raft::kNone,
                          selection_.logs.from, trace, !playback_.playing(), selection_.settings.from_now_on,
                          rules_looking(), !playback_.playing() && !selection_.guide.asked,
-                         playback_.clock()});
+                         playback_.clock(), selection_.may_show_disks()});
 }
 
 RulesLooking ClusterScreen::rules_looking() const {

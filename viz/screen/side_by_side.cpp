@@ -116,9 +116,17 @@ void SideBySide::follow(const lab::Timeline& current, const Frame& frame, std::u
   followed_version_ = frame.version;
   followed_entry_ = selection_.logs.from;
   is_behind_ = !keep_up(current, most_steps);
-  frame_ = build_frame(
-      other_, {raft::kNone, selection_.logs.from, false, false, false, {}, frame.decision != nullptr},
-      std::move(frame_));
+  frame_ = build_frame(other_,
+                       {raft::kNone,
+                        selection_.logs.from,
+                        false,
+                        false,
+                        false,
+                        {},
+                        frame.decision != nullptr,
+                        {},
+                        selection_.may_show_disks()},
+                       std::move(frame_));
   std::optional<PlayClock> clock = frame.clock;
   if (clock) clock->waits = false;  // the speed follows the current run
   director_.direct(other_, clock, frame_);

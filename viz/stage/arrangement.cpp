@@ -57,31 +57,47 @@ void begin_glide(StageKept& kept) {
   ++kept.glides;
 }
 
-// Lays the ring or the sites out again if their room has changed. `room.plate` is the largest plate allowed.
-void update_layout(const Stage& stage, const RingRoom& room) {
+// Returns false if the servers would be too small. `disk`: as in Plate.
+bool try_plate(const Stage& stage, RingRoom room, const Plate& plate, float disk) {
   StageKept& kept = stage.kept;
-  if (kept.room == room && kept.plan == kept.next_plan) return;
+  kept.plate = {(plate.size + Vec2{0, disk}) * stage.scale(),
+                plate.cell * stage.scale(),
+                plate.cells,
+                plate.min_radius,
+                plate.heading * stage.scale(),
+                disk * stage.scale()};
+  room.plate = kept.plate.size;
+  SitePlan plan = kept.plan;
+  plan.plate = room.plate;
+  Rect below = room.area;
+  below.cut_top(std::max(0.0F, room.buttons.bottom() - below.y));
+  // The lower edge of a site's box may carry a label.
+  kept.layout = stage.sites.empty()
+                    ? SiteLayout{lay_out_ring(room), {}, {}}
+                    : lay_out_sites(plan, {below.x + 8, below.y + 6, below.w - 16, below.h - 22});
+  return kept.layout.ring.radius >= plate.min_radius;
+}
+
+// Lays the ring or the sites out again if their room has changed. `room.plate` is the largest plate allowed.
+void update_layout(const Stage& stage, RingRoom room) {
+  constexpr float kDiskInPlate = 45;
+  StageKept& kept = stage.kept;
+  if (kept.room == room && kept.plan == kept.next_plan && kept.has_disks == stage.shows_disks) return;
   // While a window is resized, the servers follow it at once.
   const bool is_resized = kept.room.area.w != room.area.w;
   if (is_resized) kept.from.clear();
   if (!is_resized && !stage.rows) begin_glide(kept);
   kept.room = room;
   kept.plan = kept.next_plan;
+  kept.has_disks = stage.shows_disks;
   for (const Plate& plate : kPlates) {
-    if (plate.size.y > room.plate.y) continue;
-    kept.plate = {plate.size * stage.scale(), plate.cell * stage.scale(), plate.cells, plate.min_radius,
-                  plate.heading * stage.scale()};
-    RingRoom ring = room;
-    ring.plate = kept.plate.size;
-    SitePlan plan = kept.plan;
-    plan.plate = ring.plate;
-    Rect below = room.area;
-    below.cut_top(std::max(0.0F, room.buttons.bottom() - below.y));
-    // The lower edge of a site's box may carry a label.
-    kept.layout = stage.sites.empty()
-                      ? SiteLayout{lay_out_ring(ring), {}, {}}
-                      : lay_out_sites(plan, {below.x + 8, below.y + 6, below.w - 16, below.h - 22});
-    if (kept.layout.ring.radius >= plate.min_radius) return;
+    if (stage.shows_disks && plate.cells >= 2 && plate.size.y <= room.plate.y &&
+        try_plate(stage, room, plate, kDiskInPlate))
+      return;
+  }
+  if (stage.shows_disks) room.area.cut_bottom(foot_disk_height(stage));
+  for (const Plate& plate : kPlates) {
+    if (plate.size.y <= room.plate.y && try_plate(stage, room, plate, 0)) return;
   }
 }
 
@@ -113,7 +129,7 @@ void apply_hand_places(Stage& stage) {
 void arrange_ring(Stage& stage) {
   StageKept& kept = stage.kept;
   plan_sites(stage, kept.next_plan);
-  const Rect buttons = bounds_of(stage.switcher, stage.remove_server);
+  const Rect buttons = bounds_of(bounds_of(stage.switcher, stage.disks_button), stage.remove_server);
   // Real logs know too little to fill a plate.
   const bool has_logs = stage.options.shows_logs && stage.frame.annotations.empty();
   update_layout(stage, {stage.area, buttons, stage.client, kPlates.at(has_logs ? 0 : kWordsOnly).size,
@@ -124,6 +140,7 @@ void arrange_ring(Stage& stage) {
     kept.seat = std::move(seat);
     kept.seated = stage.island;
   }
+  if (stage.shows_disks && kept.plate.disk == 0) arrange_foot_disk(stage);
   stage.plain_radius = kept.layout.ring.radius;
   for (std::size_t i = 0; i < stage.at.size(); ++i) {
     const Seat& seat = kept.layout.ring.seats.at(stage.sites.empty() ? kept.seat[i] : i);
@@ -197,6 +214,7 @@ Stage arrange_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   Stage stage{frame, selection, ui, area, options, ui.kept<StageKept>()};
   stage.rows = selection.stage.rows;
   stage.decision = shown_decision(frame, selection, ui, options.differing);
+  stage.shows_disks = shows_disks(stage);
   stage.states.resize(frame.members.size());
   stage.at.resize(frame.members.size());
   choose_type(stage);
@@ -216,7 +234,8 @@ Stage arrange_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
     at = stage.seen(at);
     stage.placer.reserve(at, stage.radius * kServerReach);
   }
-  for (const Rect& button : {stage.client, stage.switcher, stage.add_server, stage.remove_server})
+  for (const Rect& button :
+       {stage.client, stage.switcher, stage.disks_button, stage.add_server, stage.remove_server})
     stage.placer.reserve(button);
   if (!stage.rows) arrange_plates(stage);
   update_network(stage);

@@ -1,4 +1,4 @@
-// The buttons along the top of the stage: ring or rows, adding and removing a server, and the home of the clients.
+// The buttons along the top of the stage: ring or rows, the disks, adding and removing a server, and the home of the clients.
 
 #include <algorithm>
 
@@ -47,6 +47,11 @@ void arrange_buttons(Stage& stage) {
   if (has_client) stage.client = stage.rows ? row.cut_left(width) : row.cut_right(width);
   stage.client.h = has_client ? std::round(kTouchTarget * stage.scale()) : 0;
   const Vec2 widths = narrow ? Vec2{52, 60} : Vec2{88, 108};
+  // A step of an answer decides itself whether it shows the disks.
+  if (const float disks = narrow ? 48 : 56; !stage.switcher.empty() && frame.cluster != nullptr &&
+                                            frame.player == raft::kNone && !stage.selection.guide.details &&
+                                            row.w >= disks)
+    stage.disks_button = row.cut_left(disks);
   if (!stage.options.offers_membership || row.w < widths.x + widths.y + 4) return;
   if (stage.rows) row.cut_left(row.w - widths.x - widths.y);
   stage.add_server = row.cut_left(widths.x);
@@ -76,6 +81,18 @@ void draw_switcher(const Stage& stage) {
       stage.selection.stage.rows = rows;
     ui.call(label, rows == stage.rows);
   }
+}
+
+void draw_disks_button(const Stage& stage) {
+  if (stage.disks_button.empty()) return;
+  StageView& view = stage.selection.stage;
+  if (stage.ui.button(stage.disks_button.inset(0, stage.ui.narrow() ? 0 : 3),
+                      {"stage.disks", "Disks", "Shows what each server has on its disk.", "", Icon::None,
+                       stage.shows_disks ? Button::Style::Plain : Button::Style::Ghost})) {
+    view.shows_disks = !stage.shows_disks;
+    view.hides_disks = stage.shows_disks && stage.frame.notable_disk != raft::kNone;
+  }
+  stage.ui.call("Disks", stage.shows_disks);
 }
 
 void draw_membership(const Stage& stage, CommandSink& commands) {

@@ -48,9 +48,13 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
   if (!has_losses_at_indexes(stage, member) && !shown_losses(stage, member).empty())
     context.loss = loss_in_words(member);
   if (shows_values(context, member) && !member.store.empty())
-    context.values = newest_values(member, stage.ui.medium(stage.font, 0), 9 * stage.font);
+    context.values = newest_values(member.store, stage.ui.medium(stage.font, 0), 9 * stage.font);
   if (stage.rows) add_log_notes(stage, member, context.log_notes);
-  return shown_callouts(context, member);
+  Passing<Callout> rows = shown_callouts(context, member);
+  // Its disk says so itself.
+  if (has_disk_below(stage, stage.index_of(member.id)) && !context.is_selected)
+    std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Sync; });
+  return rows;
 }
 
 bool has_tally(const Callout& row) { return row.tally.voters.any(); }
@@ -108,7 +112,7 @@ Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& r
                         : term_fill(member.status.hard_state.term);
   Rect box{sign_at.x, sign_at.y, sign.x, sign.y};
   if (has_cell) {
-    draw_ghost(ui, member, ghosts_of(member).front(), box, stage.small);
+    draw_ghost(ui, ghosts_of(member).front(), box, stage.small);
   } else if (row.bar >= 0) {
     fill(ui.list(), box, ink(ui.theme().line), box.h / 2);
     fill(ui.list(), box.cut_left(box.w * static_cast<float>(row.bar)), ink(color), box.h / 2);
@@ -132,9 +136,10 @@ Passing<Rect> places_in_row(const Stage& stage, std::size_t member, Vec2 size) {
   if (const Rect& words = stage.states[member].words;
       size.x <= row.x - words.x + 40 && size.y <= matrix.below && words.x < row.x)
     places.push_back({words.x, words.bottom() + 3, size.x, size.y});
-  for (const float y : {row.center().y - size.y / 2, row.y, row.bottom() + 1, row.y - size.y - 1}) {
+  for (const float y :
+       {row.center().y - size.y / 2, row.y, matrix.foot_of(member) + 1, row.y - size.y - 1}) {
     if ((y > row.bottom() && size.y > matrix.below + 4) ||
-        (y < row.y - size.y && size.y > matrix.pitch - matrix.row - matrix.below))
+        (y < row.y - size.y && size.y > matrix.pitch - matrix.row - matrix.disk - matrix.below))
       continue;
     for (const float x : {own + 10, row.right() - size.x, right, row.x + 4})
       places.push_back({std::min(x, right), y, size.x, size.y});
@@ -155,7 +160,7 @@ Passing<Rect> tally_places_in_row(const Stage& stage, std::size_t member, Vec2 s
       {std::min(row.right() - size.x - 4, right), row.center().y - size.y / 2, size.x, size.y});
   if (size.y <= matrix.below + 4)
     places.push_back({std::min(words.empty() ? row.x : words.x, right),
-                      std::max(row.bottom() + 1, words.bottom() + 2.5F), size.x, size.y});
+                      std::max(matrix.foot_of(member) + 1, words.bottom() + 2.5F), size.x, size.y});
   constexpr std::uint64_t kShortLog = 8;
   if (matrix.last.value() > kShortLog) std::reverse(places.begin(), places.end());
   const Passing<Rect> others = places_in_row(stage, member, size);

@@ -100,14 +100,62 @@ void write_low_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size
 
 bool is_high(const Rect& cell, float size) { return cell.h >= 2.6F * size - 1; }
 
+constexpr float kStackDepth = 4;  // px
+
+}  // namespace
+
 void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
   (is_high(cell, size) ? write_high_cell : write_low_cell)(ui, entry, cell, size, color);
 }
 
-}  // namespace
+void draw_snapshot_shape(Ui& ui, const Rect& block) {
+  constexpr Rgb kSlate = 0x8098C8;
+  const Theme& theme = ui.theme();
+  for (const float depth : {0.0F, kStackDepth}) {
+    const Rect layer{block.x + depth, block.y, block.w - kStackDepth, block.h};
+    fill(ui.list(), layer, ink(blend(theme.panel, kSlate, 0.34F)), kCellCorner);
+    outline(ui.list(), layer, ink(blend(theme.text, kSlate, 0.7F)), kCellCorner, 1.5F);
+  }
+}
 
-Words newest_values(const MemberView& member, const Pen& pen, float width) {
-  const std::vector<kv::KeyValue>& store = member.store;
+void draw_snapshot_block(Ui& ui, const MemberView& member, raft::Index index, const Rect& block,
+                         float size) {
+  draw_snapshot_shape(ui, block);
+  const Pen bold = ui.semibold(size, ui.theme().text);
+  const Pen small = ui.regular(std::min(size, (block.w - kStackDepth) / 4.7F), ui.theme().text);
+  const float room = block.w - kStackDepth - 4;
+  const Vec2 at = block.center() + Vec2{kStackDepth / 2, 0};
+  const auto longest = [&](std::initializer_list<Words> texts) {
+    const auto* found = std::find_if(texts.begin(), texts.end(),
+                                     [&](const Words& text) { return text_width(small, text) <= room; });
+    return found == texts.end() || small.size < 0.8F * size ? Words() : *found;
+  };
+  // A log may keep entries that its snapshot has too. The state is then not that of `index`.
+  const Words saved = digits(member.saved_index.value());
+  const Words name = member.saved_index > index
+                         ? longest({"snapshot at " + saved})
+                         : longest({"snapshot 1–" + digits(index.value()), "snapshot"});
+  const bool has_state = !member.saved_store.empty() &&
+                         (member.saved_index == index || (member.saved_index > index && !name.empty()));
+  const Words state = has_state ? newest_values(member.saved_store, bold, room) : Words();
+  if (state.empty()) {
+    const Words alone = name.empty() ? longest({"snapshot"}) : name;
+    return draw_text(ui.list(), small, at, alone.empty() ? Words("…") : alone, Align::Center);
+  }
+  if (!is_high(block, size) || name.empty()) {
+    const Words both = state + " " + name;
+    return draw_text(ui.list(), bold, at,
+                     text_width(bold, both) <= room ? both
+                     : member.saved_index == index  ? state
+                                                    : name,
+                     Align::Center);
+  }
+  const float half = std::min((block.h - 6) / 4, 0.75F * size);
+  draw_text(ui.list(), bold, at - Vec2{0, half}, state, Align::Center);
+  draw_text(ui.list(), small, at + Vec2{0, half}, name, Align::Center);
+}
+
+Words newest_values(const std::vector<kv::KeyValue>& store, const Pen& pen, float width) {
   const auto words_of = [](const kv::KeyValue& pair) {
     constexpr std::size_t kLongest = 4096;  // bytes
     return pair.value.size() > kLongest ? Words(pair.key)
@@ -167,6 +215,18 @@ void draw_spotlight(Ui& ui, const Rect& around, Rgb color, float out) {
 void draw_cell_mark(Ui& ui, const CellMark& mark, const Rect& cells, float out) {
   draw_spotlight(ui, cells, ui.theme().text, out);
   ui.region("marked." + digits(mark.server.value()) + "." + digits(mark.last.value()), cells);
+}
+
+float refill_of(Ui& ui, const MemberView& member) {
+  constexpr float kRefillS = 0.9F;
+  const float share = ui.changed("refill." + digits(member.id.value()),
+                                 member.process == Process::Crashed ? 1 : 0, kRefillS);
+  return share * share * (3 - 2 * share);
+}
+
+Lowered::~Lowered() {
+  ImVector<ImDrawVert>& vertices = ui_.list()->VtxBuffer;
+  for (int i = first_; i < vertices.Size && by_ != 0; ++i) vertices.Data[i].pos.y += by_;
 }
 
 Faded::~Faded() {

@@ -15,14 +15,21 @@ inline constexpr float kCellCorner = 5;
 void draw_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
 // An entry that its log has lost, struck out. It is red if it was committed.
 void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
-inline Rgb snapshot_color(const Theme& theme) { return blend(theme.panel, theme.muted, 0.24F); }
+// Only the text and the term.
+void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color);
+
+// A stack of cells, without words.
+void draw_snapshot_shape(Ui& ui, const Rect& block);
+// The server's snapshot that replaces the log through `index`, with its state.
+void draw_snapshot_block(Ui& ui, const MemberView& member, raft::Index index, const Rect& block,
+                         float size);
 
 // Only a simulation knows the values in a state machine, and a player knows only their own.
 inline bool knows_values(const Frame& frame, const MemberView& member) {
   return frame.cluster != nullptr && member.known.last_index;
 }
 // "x=2 y=5", or "y=5 …" if only the one that was written last fits. REQUIRES: there is a value.
-Words newest_values(const MemberView& member, const Pen& pen, float width);
+Words newest_values(const std::vector<kv::KeyValue>& store, const Pen& pen, float width);
 
 // The frame around something that a decision or a violation is about, `out` px away from it.
 void draw_spotlight(Ui& ui, const Rect& around, Rgb color, float out);
@@ -49,6 +56,21 @@ class Faded {
   int first_;
   float strength_;
 };
+// Moves everything that is drawn during its lifetime down by `by` px.
+class Lowered {
+ public:
+  Lowered(Ui& ui, float by) : ui_(ui), first_(ui.list()->VtxBuffer.Size), by_(by) {}
+  Lowered(const Lowered&) = delete;
+  Lowered& operator=(const Lowered&) = delete;
+  ~Lowered();
+
+ private:
+  Ui& ui_;
+  int first_;
+  float by_;
+};
+// 0..1 while a server that has restarted refills its memory from its disk.
+float refill_of(Ui& ui, const MemberView& member);
 inline constexpr float kSteppedBack = 0.62F;
 
 }  // namespace raftarium::viz

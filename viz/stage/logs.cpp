@@ -128,7 +128,7 @@ float draw_note_ghosts(const LogRow& row, std::span<const EntryView> ghosts, flo
   for (const EntryView& ghost : ghosts) {
     Rect cell = matrix.cells(row.area, ghost.index, ghost.index);
     cell.x = x - 6;
-    draw_ghost(ui, row.member, ghost, cell, matrix.text_size());
+    draw_ghost(ui, ghost, cell, matrix.text_size());
     ui.region("replaced." + digits(row.member.id.value()) + "." + digits(ghost.index.value()), cell);
     x += matrix.column;
   }
@@ -191,7 +191,7 @@ void draw_values(const LogRow& row, Ui& ui) {
   const Pen pen = differs ? ui.semibold(size, ui.theme().bad)
                           : ui.medium(size, member.store.empty() ? ui.theme().muted : ui.theme().text);
   const Words words = differs                 ? fitted(pen, member.harm.value, box.w - 4)
-                      : !member.store.empty() ? newest_values(member, pen, box.w - 4)
+                      : !member.store.empty() ? newest_values(member.store, pen, box.w - 4)
                                               : Words(is_marked ? "empty" : "");
   draw_text(ui.list(), pen, box.center(), words, Align::Center);
   if (is_marked)

@@ -6,6 +6,7 @@
 #include "viz/frame/find.h"
 #include "viz/frame/marks/harm.h"
 #include "viz/frame/message_words.h"
+#include "viz/frame/stored_log.h"
 #include "viz/stage/logs_parts.h"
 
 namespace raftarium::viz {
@@ -47,7 +48,8 @@ Words cause_of_loss(const MemberView& member) {
     return past.ghosts.front().index > member.status.last_index ? "deleted" : "overwritten";
   if (past.loss == Kind::Wiped) return "lost with the disk";
   if (past.loss == Kind::MissingAtStart) return "missing after the restart";
-  return may_return(member) ? "not synced, may be lost" : "lost in the crash";
+  const CrashOutcome* crash = member.storage.crash.get();
+  return crash != nullptr && crash->has_torn_tail ? "torn in the crash" : "lost in the crash";
 }
 
 LogNote loss_note(const MemberView& member, const Theme& theme) {
@@ -63,10 +65,8 @@ LogNote loss_note(const MemberView& member, const Theme& theme) {
       past.loss == Kind::Overwritten && term == past.ghosts.back().term && past.ghosts.back().shows_term;
   const bool are_replaced = last <= member.status.last_index;  // otherwise their own columns show them
   return {which + (names_term ? " of term " + digits(term.value()) : Words()) + " " + cause, cause,
-          past.loss == Kind::Overwritten ? theme.muted
-          : may_return(member)           ? theme.warning
-                                         : theme.bad,
-          Shown::InTab, std::span(past.ghosts).first(are_replaced ? past.ghosts.size() : 0)};
+          past.loss == Kind::Overwritten ? theme.muted : theme.bad, Shown::InTab,
+          std::span(past.ghosts).first(are_replaced ? past.ghosts.size() : 0)};
 }
 
 // It names all indexes from `first` on, because the violation may have been noticed at a later one.

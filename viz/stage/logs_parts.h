@@ -35,7 +35,8 @@ struct LogMatrix {
   float values = 0;  // 0: no column for the state machines
   float top = 0;     // of the first row
   float pitch = 0;   // from row to row
-  float below = 0;   // free under each row
+  float disk = 0;    // under each row, for its server's disk; 0: none
+  float below = 0;   // free under that
   float scale = 1;   // of texts
   Rect clip;         // the visible part of the logs, with their header
   float left = 0;    // of the first column, which may be scrolled out of `clip`
@@ -50,6 +51,7 @@ struct LogMatrix {
   Rect row_of(std::size_t member) const {
     return {clip.x, top + pitch * static_cast<float>(member), clip.w, row};
   }
+  float foot_of(std::size_t member) const { return row_of(member).bottom() + disk; }
   Rect values_in(const Rect& in) const {
     const Rect cell = cells(in, first, first);
     return {clip.right() + commit + progress + 6, cell.y, values - 12, cell.h};
@@ -72,9 +74,12 @@ LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui&
 inline const std::vector<EntryView>& ghosts_of(const MemberView& member) {
   return member.harm.lost.empty() ? member.past.ghosts : member.harm.lost;
 }
+// disks.cpp. With the entries that a recent crash has torn or lost.
+raft::Index last_on_disk(const MemberView& member);
 inline raft::Index last_drawn(const MemberView& member) {
-  return std::max(member.status.last_index,
-                  ghosts_of(member).empty() ? raft::Index() : ghosts_of(member).back().index);
+  return std::max({member.status.last_index,
+                   member.storage.crash != nullptr ? last_on_disk(member) : raft::Index(),
+                   ghosts_of(member).empty() ? raft::Index() : ghosts_of(member).back().index});
 }
 
 struct LogRow {
@@ -98,23 +103,31 @@ void draw_log_table(const Frame& frame, const Selection& selection, Ui& ui, cons
 // Selects the column under the pointer, or none. Returns whether there is one.
 bool click_on_logs(const LogMatrix& matrix, Selection& selection);
 
+// A short block that ends in the column of `index`. On the stage it stays in view. REQUIRES: index >= matrix.first.
+Rect snapshot_block(const LogMatrix& matrix, const Rect& row, raft::Index index);
+// The block for the folded entries of a log that ends at `last`. It is shorter if that is among them, and may be empty.
+Rect folded_block(const LogMatrix& matrix, const Rect& row, raft::Index last);
 void draw_log_row(const LogRow& row, Ui& ui);
 // The x at which its cells end.
 float end_of_row(const LogRow& row);
 // An entry in its log, with its marks and its tooltip. `size`: as for draw_cell().
 void draw_log_cell(const Frame& frame, const Selection& selection, Ui& ui, const MemberView& member,
                    const EntryView& entry, const Rect& cell, float size);
-// The same for an entry that the log no longer has. It is struck out, unless it may return.
-void draw_ghost(Ui& ui, const MemberView& member, const EntryView& ghost, const Rect& cell, float size);
+// The same for an entry that the log no longer has. It is struck out.
+void draw_ghost(Ui& ui, const EntryView& ghost, const Rect& cell, float size);
 // What has become of ghosts_of(member): "overwritten", or "6 entries overwritten" if fewer than these are `drawn`.
 // REQUIRES: there is one.
 Words loss_in_words(const MemberView& member, std::size_t drawn = 1);
 // The first part of that: "6 entries ", or nothing.
 Words count_of_losses(const MemberView& member, std::size_t drawn);
-// Whether a restart may still find the entries that a crash has taken.
-inline bool may_return(const MemberView& member) {
-  return member.past.loss == lab::LogChange::Kind::MaybeLost && member.process == Process::Crashed;
+
+// Whether ghosts_of(member) were unsynced entries. A disk on the stage shows those instead.
+inline bool has_only_lost_in_crash(const MemberView& member) {
+  using Kind = lab::LogChange::Kind;
+  return member.harm.lost.empty() &&
+         (member.past.loss == Kind::LostInCrash || member.past.loss == Kind::MaybeLost);
 }
+inline constexpr const char* kEmptyMemory = "memory is empty";
 
 // The oldest read on this server that has its index, or null.
 const ReadView* shown_read(const MemberView& member);

@@ -70,12 +70,16 @@ float size_in(const LogRow& row, const Rect& cell) {
 }
 
 void draw_entries(const LogRow& row, Ui& ui) {
+  const raft::Index snapshot = row.member.snapshot_index;
   const raft::Index from = row.matrix.index_at(row.area.x);
+  const float begin =
+      snapshot < row.matrix.first ? -1e9F : snapshot_block(row.matrix, row.area, snapshot).right();
   for (const EntryView& entry : row.member.entries) {
     if (entry.index < from || entry.term.is_zero()) continue;  // an exercise's table may have holes
     if (row.matrix.fold_of(entry.index) != nullptr) continue;
     const Rect cell = row.matrix.cells(row.area, entry.index, entry.index);
     if (cell.x > row.area.right()) break;
+    if (cell.x < begin) continue;
     draw_log_cell(row.frame, row.selection, ui, row.member, entry,
                   common(cell, row.area.inset(-2 * kCellCorner, 0)), size_in(row, cell));
     // A click highlights the whole column.
@@ -93,8 +97,7 @@ void draw_ghosts(const LogRow& row, Ui& ui) {
     const Rect cell = row.matrix.cells(row.area, ghost.index, ghost.index);
     if (!is_in_view(row, cell)) continue;
     ui.region(region_of("ghost.", row, ghost.index), cell);
-    if (ghost.index > row.member.status.last_index)
-      draw_ghost(ui, row.member, ghost, cell, size_in(row, cell));
+    if (ghost.index > row.member.status.last_index) draw_ghost(ui, ghost, cell, size_in(row, cell));
   }
 }
 
@@ -108,29 +111,28 @@ void write_in_box(const LogRow& row, const Rect& box, std::initializer_list<Word
   }
 }
 
+// A new block shrinks from the columns that it replaces. A line stays in their place.
 void draw_snapshot(const LogRow& row, Ui& ui) {
+  constexpr float kFoldS = 0.8F;
   const raft::Index index = row.member.snapshot_index;
+  const float share =
+      ui.changed(region_of(row.matrix.lane > 0 ? "fold." : "logs.fold.", row), index.value(), kFoldS);
   if (index < row.matrix.first) return;
-  const Rect box = row.matrix.cells(row.area, row.matrix.first, index);
-  const Rect seen = common(box, row.area);
-  if (seen.empty()) return;
-  fill(ui.list(), box, ink(snapshot_color(ui.theme())), kCellCorner);
-  const Words last = digits(index.value());
-  const Words what = row.member.saved_index > index && row.matrix.has_pointers() ? "compacted" : "snapshot";
-  write_in_box(row, seen, {what + " through " + last, what + " 1–" + last, what, "snap", "…"}, ui);
-  ui.region(region_of("snapshot.", row), seen);
-  if (points_at(ui, seen)) ui.tooltip_now("A snapshot replaces the log through index " + last + ".");
+  Rect box = snapshot_block(row.matrix, row.area, index);
+  const float begin = std::max(row.matrix.left, row.area.x + 4);
+  const float rest = std::max(0.0F, box.x - begin);
+  if (rest > 8) line(ui.list(), {begin, box.center().y}, {box.x, box.center().y}, ink(ui.theme().line), 2);
+  const float unfolded = rest * (1 - share * share * (3 - 2 * share));
+  box = common({box.x - unfolded, box.y, box.w + unfolded, box.h}, row.area);
+  if (box.w < 3 * kCellCorner) return;
+  draw_snapshot_block(ui, row.member, index, box, row.matrix.text_size());
+  ui.region(region_of("snapshot.", row), box);
+  if (points_at(ui, box))
+    ui.tooltip_now("A snapshot replaces the log through index " + digits(index.value()) + ".");
 }
 
-// The block for the folded entries of this log. It is shorter if the log ends among them, and empty if it has none.
 Rect folded_block(const LogRow& row) {
-  if (row.matrix.folds.empty()) return {};
-  const LogMatrix::Fold& fold = row.matrix.folds.back();
-  const raft::Index last = row.member.status.last_index;
-  if (!fold.has_entries || last < fold.first) return {};
-  Rect block = row.matrix.cells(row.area, fold.first, fold.last);
-  if (last < fold.last) block.w *= 0.75F;
-  return block;
+  return folded_block(row.matrix, row.area, row.member.status.last_index);
 }
 
 void draw_folded_entries(const LogRow& row, Ui& ui) {
@@ -167,8 +169,7 @@ void draw_transfer(const LogRow& row, const Rect& bar, Ui& ui) {
   fill(ui.list(), {bar.x, bar.y, bar.w * share, bar.h}, ink(blend(theme.panel, theme.good, 0.42F)),
        kCellCorner);
   outline(ui.list(), bar, ink(theme.good), kCellCorner, 1.5F);
-  const Words percent = digits(static_cast<int>(share * 100)) + " %";
-  write_in_box(row, bar, {"snapshot " + percent, percent}, ui);
+  write_in_box(row, bar, {"receiving a snapshot", "receiving"}, ui);
   ui.region(region_of("transfer.", row), bar);
 }
 
@@ -196,8 +197,8 @@ void draw_log_cell(const Frame& frame, const Selection& selection, Ui& ui, const
                   ui);
 }
 
-void draw_ghost(Ui& ui, const MemberView& member, const EntryView& ghost, const Rect& cell, float size) {
-  (ghost.committed || !may_return(member) ? draw_lost_cell : draw_cell)(ui, ghost, cell, size);
+void draw_ghost(Ui& ui, const EntryView& ghost, const Rect& cell, float size) {
+  draw_lost_cell(ui, ghost, cell, size);
   if (points_at(ui, cell)) explain_entry(ghost, "This log no longer has it.", ui);
 }
 
@@ -217,11 +218,33 @@ float end_of_row(const LogRow& row) {
                    folded_block(row).right()});
 }
 
+Rect snapshot_block(const LogMatrix& matrix, const Rect& row, raft::Index index) {
+  const Rect all = matrix.cells(row, matrix.first, index);
+  const float width = std::min(all.w, std::max(matrix.fold, matrix.column) - matrix.gap());
+  const float x = all.right() - width;
+  return {matrix.lane > 0 ? std::max(x, row.x + 4) : x, all.y, width, all.h};
+}
+
+Rect folded_block(const LogMatrix& matrix, const Rect& row, raft::Index last) {
+  if (matrix.folds.empty()) return {};
+  const LogMatrix::Fold& fold = matrix.folds.back();
+  if (!fold.has_entries || last < fold.first) return {};
+  Rect block = matrix.cells(row, fold.first, fold.last);
+  if (last < fold.last) block.w *= 0.75F;
+  return block;
+}
+
 void draw_log_row(const LogRow& row, Ui& ui) {
+  const float refill = row.matrix.disk > 0 ? refill_of(ui, row.member) : 1;
+  if (row.matrix.disk > 0 && row.member.process == Process::Crashed)
+    return draw_text(ui.list(), ui.regular(row.matrix.text_size(), ui.theme().muted),
+                     {row.area.x + 4, row.area.center().y}, kEmptyMemory);
+  const Lowered lowered(ui, row.matrix.disk * (1 - refill));
   draw_snapshot(row, ui);
   draw_folded_entries(row, ui);
   draw_entries(row, ui);
-  if (!row.matrix.has_pointers()) draw_ghosts(row, ui);
+  if (!row.matrix.has_pointers() && (row.matrix.disk == 0 || !has_only_lost_in_crash(row.member)))
+    draw_ghosts(row, ui);
   if (const Rect bar = transfer_bar(row); !bar.empty()) draw_transfer(row, bar, ui);
   for (const CellMark& mark : marks_of(row.decision)) {
     if (mark.server == row.member.id && mark.first >= row.matrix.first &&

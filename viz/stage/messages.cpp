@@ -80,8 +80,9 @@ int rank_of(const Stage& stage, const MessageView& view) {
     if (!decision->involves(m.from) || (is_chatter && !is_asked)) return 0;
   }
   if (is_routine(view)) return is_reply || view.doomed ? 0 : 1;
+  if (m.type == raft::MessageType::MsgSnap && !view.doomed) return kPointedRank - 1;
   // A message that is lost says less than any that arrives.
-  return view.doomed ? (is_reply ? 2 : 3) : !is_reply ? 7 : is_verdict ? 5 : 4;
+  return view.doomed ? (is_reply ? 2 : 3) : !is_reply ? 6 : is_verdict ? 5 : 4;
 }
 
 // A step shows only the requests that it has sent. The others appear when the pointer comes near.
@@ -108,6 +109,14 @@ bool is_same_broadcast(const MessageView& a, const MessageView& b) {
 }
 
 Pen lead_pen(const Stage& stage, Rgb color = 0) { return stage.ui.semibold(stage.font, color); }
+
+// The sender still has the same snapshot, unless it has taken another one meanwhile.
+void add_snapshot_state(const Stage& stage, const raft::Message& message, FeaturedMessage& lead) {
+  lead.is_snapshot = message.type == raft::MessageType::MsgSnap && message.snapshot != nullptr;
+  const MemberView* sender = lead.is_snapshot ? find_member(stage.frame, message.from) : nullptr;
+  if (sender != nullptr && sender->saved_index == message.snapshot->index && !sender->saved_store.empty())
+    lead.label += ": " + newest_values(sender->saved_store, lead_pen(stage), 6 * stage.font);
+}
 
 // On the first arrow, as near to `share` as there is room, or else on another arrow.
 void request_label(Stage& stage, FeaturedMessage& lead, const char* name, float share, Priority priority) {
@@ -187,6 +196,11 @@ void lay_out_arrived(Stage& stage) {
   const DecisionMark* mark = stage.decision;
   const std::size_t server = mark != nullptr ? stage.index_of(mark->server) : SIZE_MAX;
   if (server >= stage.at.size() || !mark->is_current || stage.arrival < 1) return;
+  // A snapshot that leaves says more than the reply that has called for it.
+  if (std::any_of(stage.frame.messages.begin(), stage.frame.messages.end(), [&](const MessageView& view) {
+        return view.message.type == raft::MessageType::MsgSnap && is_sent_in_step(stage, view);
+      }))
+    return;
   FeaturedMessage& lead = stage.arrived;
   const bool is_lost = mark->cause == Cause::Loss;
   if (const Route* route =
@@ -202,6 +216,7 @@ void lay_out_arrived(Stage& stage) {
   }
   lead.label = label_of_arrived(stage, *mark);
   lead.brief = is_lost ? "lost" : mark->message ? brief_label_of(*mark->message) : "";
+  if (!is_lost && mark->message) add_snapshot_state(stage, *mark->message, lead);
   lead.color = is_lost ? stage.ui.theme().bad : stage.ui.theme().text;
   stage.placer.reserve(lead.arrows.front().curve.points(), kCostOfCoveringArrow);
   request_label(stage, lead, "arrived", 0.5F, Priority::Decision);
@@ -212,6 +227,12 @@ void draw_lead_label(const Stage& stage, const FeaturedMessage& lead, bool is_ho
   const Candidate& placed = stage.placer.placed(lead.handle);
   if (placed.box.empty()) return;
   Ui& ui = stage.ui;
+  if (lead.is_snapshot) {
+    draw_snapshot_shape(ui, placed.box);
+    draw_text(ui.list(), lead_pen(stage, ui.theme().text), placed.box.center() + Vec2{2, 0},
+              placed.form == 0 ? std::string_view(lead.label) : lead.brief, Align::Center);
+    return ui.region(region, placed.box);
+  }
   fill(ui.list(), placed.box, ink(is_hollow ? ui.theme().panel : lead.color), placed.box.h / 2);
   if (is_hollow) outline(ui.list(), placed.box, ink(lead.color), placed.box.h / 2, 1.5F);
   draw_text(ui.list(), lead_pen(stage, is_hollow ? ui.theme().text : ink_on(lead.color)),
@@ -337,6 +358,7 @@ void lay_out_messages(Stage& stage) {
   if (!stage.arrived.arrows.empty() && lead.label == stage.arrived.label &&
       stage.decision->peer == message.from)
     lead.label += " (copy)";
+  add_snapshot_state(stage, message, lead);
   lead.brief = brief_label_of(message);
   lead.color = color_of_message(stage.ui.theme(), message);
   const bool is_whole = has_whole_arrows(stage);

@@ -94,7 +94,8 @@ float cost_of_covering(const Stage& stage, const Rect& box, Vec2 subject, float 
   for (const Vec2 server : stage.at) {
     if (const float depth = stage.radius - distance_to(server, box); depth > 0) cost += 100 + 10 * depth;
   }
-  for (const Rect& button : {stage.client, stage.switcher, stage.add_server, stage.remove_server}) {
+  for (const Rect& button :
+       {stage.client, stage.switcher, stage.disks_button, stage.add_server, stage.remove_server}) {
     if (!button.empty() && overlap(button, box)) cost += 200;
   }
   const Priority least = stage.kept.bar.subject.message != 0 ? Priority::Message : Priority::Count;

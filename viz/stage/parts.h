@@ -22,6 +22,7 @@ struct Plate {
   std::size_t cells = 0;  // side by side
   float min_radius = 0;   // smaller servers get a smaller plate
   float heading = 0;      // height of the indexes above the cells; 0: the first index is before them
+  float disk = 0;         // height of the disk below the cells; 0: none
 };
 
 // The homes of one server's state. Those that are not shown are empty.
@@ -33,6 +34,8 @@ struct StatePlaces {
   Rect cell;    // in the ring: of the entry `first`
   raft::Index first;
   raft::Index last;
+  Rect snapshot;  // in the ring
+  Rect disk;
   Rect lost;  // in the ring: around the lost entries, each in the column of its index
 };
 
@@ -76,6 +79,7 @@ struct StageKept {
   std::vector<int> seated;        // the islands of `seat`
   std::vector<std::size_t> seat;  // of each server
   bool rows = false;
+  bool has_disks = false;
   std::uint64_t glides = 0;  // how often the servers have moved
   std::vector<Vec2> from;    // where they were before; empty: they do not glide
   float from_radius = 0;
@@ -115,6 +119,7 @@ struct FeaturedMessage {
   Words label;
   const char* brief = "";
   Rgb color = 0;
+  bool is_snapshot = false;  // its label is a snapshot's block
   LabelPlacer::Handle handle = 0;
 };
 
@@ -188,6 +193,7 @@ struct Stage {
   LabelPlacer placer{area, &kept.last_places};
   const DecisionMark* decision = nullptr;  // null while time runs
   bool rows = false;
+  bool shows_disks = false;
   float plain_radius = 0;
   float radius = 0;  // with zoom
   // Sizes of type. They grow with the stage, so that they can be read from the back of a room.
@@ -198,6 +204,8 @@ struct Stage {
   LogMatrix matrix{};             // of the rows
   Rect client{};
   Rect switcher{};  // between the ring and the rows
+  Rect disks_button{};
+  Rect foot_disk{};  // one server's disk, if there is no room for all of them
   Rect add_server{};
   Rect remove_server{};
   Passing<SiteBox> sites{};  // empty if there are none, or if a partition divides one
@@ -273,9 +281,18 @@ void draw_rows(const Stage& stage);
 void arrange_plates(Stage& stage);
 void draw_plates(const Stage& stage);
 
+// disks.cpp
+bool shows_disks(const Stage& stage);
+float foot_disk_height(const Stage& stage);  // with its margins
+void arrange_foot_disk(Stage& stage);
+// Whether its disk is drawn below its log. The log of a crashed server is then empty.
+bool has_disk_below(const Stage& stage, std::size_t member);
+void draw_disks(const Stage& stage);
+
 // buttons.cpp. They are made before the stage's item, which they lie on.
 void arrange_buttons(Stage& stage);
 void draw_switcher(const Stage& stage);
+void draw_disks_button(const Stage& stage);
 void draw_membership(const Stage& stage, CommandSink& commands);
 
 // offers.cpp

@@ -118,6 +118,7 @@ std::pair<raft::Index, raft::Index> wanted_indexes(const Stage& stage, const Mem
     last = std::max(last, mark.last);
     marked = std::max(marked, mark.last);
   }
+  if (stage.kept.plate.disk > 0) last = std::max(last, last_on_disk(member));
   const std::span<const EntryView> lost = shown_losses(stage, member);
   if (lost.empty()) return {first, last};
   // Harm lasts, so it must not keep the end of a growing log out of view.
@@ -127,6 +128,12 @@ std::pair<raft::Index, raft::Index> wanted_indexes(const Stage& stage, const Mem
   const bool hides_mark = marked > from && marked + 1 >= from + cells_in_strip(stage);
   if (is_outgrown || hides_mark) return {first, last};
   return {marked.is_zero() ? from : std::min(first, from), std::max(last, lost.back().index)};
+}
+
+// Before scenario version 7, a snapshot without a state takes up index 1.
+bool has_snapshot_block(const Stage& stage, const MemberView& member) {
+  return member.snapshot_index >= stage.frame.first_index &&
+         (stage.kept.plate.cells > 1 || member.snapshot_index == member.status.last_index);
 }
 
 // Logs show the same indexes if they can, so that they can be compared.
@@ -143,6 +150,15 @@ void choose_indexes(const Stage& stage, const MemberView& member, StatePlaces& s
     state.last = wanted + (std::max<std::uint64_t>(cells, 2) - (wanted.value() > 1 ? 2 : 1));
     state.last = std::min(state.last, wanted + (cells - 1));
   }
+  // A snapshot takes the place of a cell, and so does the sign of entries between it and the cells.
+  if (has_snapshot_block(stage, member)) {
+    const bool hides_entries = state.last - std::min(state.last, member.snapshot_index) >= cells;
+    const std::uint64_t left =
+        std::max<std::uint64_t>(cells, hides_entries ? 3 : 2) - (hides_entries ? 2 : 1);
+    const raft::Index first = state.last + 1 - std::min(state.last.value(), left);
+    state.first = std::max(state.first, wanted > member.snapshot_index ? std::min(first, wanted) : first);
+    state.last = std::min(state.last, std::max(state.first, member.snapshot_index + 1) + (left - 1));
+  }
   state.first = std::min(std::max(state.first, member.snapshot_index + 1), state.last + 1);
 }
 
@@ -152,27 +168,32 @@ Words index_before_cell(const Stage& stage, const StatePlaces& state) {
   return "#" + digits(state.first.value());
 }
 
-// What stands before the first cell: its index, an ellipsis for earlier entries, or a snapshot.
+// What stands between the snapshot and the first cell: its index, or an ellipsis for earlier entries.
 float width_before_strip(const Stage& stage, const MemberView& member, const StatePlaces& state) {
-  if (const Words index = index_before_cell(stage, state); !index.empty())
+  const bool has_block = has_snapshot_block(stage, member);
+  if (const Words index = index_before_cell(stage, state); !index.empty() && !has_block)
     return text_width(stage.ui.regular(stage.small, 0), index) + 2 * kStripGap;
-  if (state.first > state.last && !member.snapshot_index.is_zero())
-    return std::min(stage.kept.plate.size.x, 8.5F * stage.small);
+  if (has_block) return state.first > member.snapshot_index + 1 ? kStripRest * stage.scale() : 0;
   return state.first.value() > 1 ? kStripRest * stage.scale() : 0;
 }
 
 void arrange_strip(const Stage& stage, const MemberView& member, const Rect& room, StatePlaces& state) {
   const Plate& plate = stage.kept.plate;
   choose_indexes(stage, member, state);
-  const float before = width_before_strip(stage, member, state);
-  const float after = state.last < member.status.last_index ? kStripRest * stage.scale() : 0;
   const auto count = static_cast<float>(state.last + 1 - state.first);
+  const float block = !has_snapshot_block(stage, member) ? 0
+                      : count == 0                       ? std::min(room.w, 8.5F * stage.small)
+                                                         : std::min(4.8F * stage.small, room.w * 0.52F);
+  const float before = block + width_before_strip(stage, member, state);
+  const float after = state.last < member.status.last_index ? kStripRest * stage.scale() : 0;
   const float pitch = std::min(plate.cell.x + kStripGap,
                                std::floor((room.w + kStripGap - before - after) / std::max(1.0F, count)));
   const float width = before + pitch * count - kStripGap + after;
-  const float share = state.side == Side::Right ? 0 : state.side == Side::Left ? 1 : 0.5F;
+  // A disk begins at the plate's edge, and its records are in the columns of the log.
+  const float share = state.side == Side::Right || plate.disk > 0 ? 0 : state.side == Side::Left ? 1 : 0.5F;
   state.cell = {std::round(room.x + (room.w - width) * share + before), room.y + plate.heading,
                 std::max(1.0F, pitch - kStripGap), plate.cell.y};
+  if (block > 0) state.snapshot = {state.cell.x - before, state.cell.y, block - kStripGap, state.cell.h};
 }
 
 void draw_strip_indexes(const Stage& stage, std::size_t i) {
@@ -185,7 +206,8 @@ void draw_strip_indexes(const Stage& stage, std::size_t i) {
     const Rect cell = stage.cell_of(i, index);
     const Words number = digits(index.value());
     const Words named = "index " + number;
-    const bool is_named = index == state.first && text_width(pen, named) <= cell.w + stage.small;
+    const bool is_named =
+        index == state.first && state.snapshot.empty() && text_width(pen, named) <= cell.w + stage.small;
     draw_text(ui.list(), pen, {cell.center().x, cell.y - heading / 2 - 2}, is_named ? named : number,
               Align::Center);
   }
@@ -196,35 +218,40 @@ void draw_strip_indexes(const Stage& stage, std::size_t i) {
 
 void draw_before_strip(const Stage& stage, const MemberView& member, const StatePlaces& state) {
   Ui& ui = stage.ui;
+  const Pen pen = ui.regular(stage.small, ui.theme().muted);
+  if (!state.snapshot.empty()) {
+    const Words last = digits(member.snapshot_index.value());
+    const float heading = stage.kept.plate.heading;
+    draw_snapshot_block(ui, member, member.snapshot_index, state.snapshot, stage.small);
+    if (heading > 0 && state.first <= state.last)
+      draw_text(ui.list(), pen, {state.snapshot.center().x, state.cell.y - heading / 2 - 2}, "1–" + last,
+                Align::Center);
+    ui.region("snapshot." + digits(member.id.value()), state.snapshot);
+    if (points_at(ui, state.snapshot))
+      ui.tooltip_now("A snapshot replaces the log through index " + last + ".");
+  }
   const float width = width_before_strip(stage, member, state);
   if (width == 0) return;
   const Rect box{state.cell.x - width, state.cell.y, width - kStripGap, state.cell.h};
-  if (const Words index = index_before_cell(stage, state); !index.empty())
-    return draw_text(ui.list(), ui.regular(stage.small, ui.theme().muted), box.center(), index,
-                     Align::Center);
-  const Words last = digits(state.first.value() - 1);
-  const bool is_snapshot = state.first == member.snapshot_index + 1;
-  const Pen pen = ui.regular(stage.small, is_snapshot ? ui.theme().text : ui.theme().muted);
-  if (is_snapshot) {
-    fill(ui.list(), box, ink(snapshot_color(ui.theme())), kCellCorner);
-    ui.region("snapshot." + digits(member.id.value()), box);
-  }
-  const Words whole = "snapshot to " + last;
-  draw_text(ui.list(), pen, box.center(),
-            text_width(pen, whole) <= box.w ? whole
-            : box.w > 5 * stage.small       ? "snapshot"
-                                            : "…",
-            Align::Center);
-  if (points_at(ui, box))
-    ui.tooltip_now(is_snapshot
-                       ? "A snapshot replaces the log through index " + last + "."
-                       : "The entries through index " + last + ". The Logs tab shows the whole log.");
+  const Words index = state.snapshot.empty() ? index_before_cell(stage, state) : Words();
+  draw_text(ui.list(), pen, box.center(), index.empty() ? Words("…") : index, Align::Center);
+  if (index.empty() && points_at(ui, box))
+    ui.tooltip_now("The entries through index " + digits(state.first.value() - 1) +
+                   ". The Logs tab shows the whole log.");
 }
 
 void draw_strip(const Stage& stage, std::size_t i) {
   Ui& ui = stage.ui;
   const MemberView& member = stage.frame.members[i];
   const StatePlaces& state = stage.states[i];
+  const bool has_disk = has_disk_below(stage, i);
+  const float refill = has_disk ? refill_of(ui, member) : 1;
+  if (has_disk && member.process == Process::Crashed) {
+    draw_strip_indexes(stage, i);
+    return draw_text(ui.list(), ui.regular(stage.small, ui.theme().muted),
+                     {state.disk.center().x, state.cell.center().y}, kEmptyMemory, Align::Center);
+  }
+  const Lowered lowered(ui, state.cell.h * (1 - refill));
   draw_before_strip(stage, member, state);
   for (raft::Index index = state.first; index <= std::min(state.last, member.status.last_index); ++index) {
     const Rect cell = stage.cell_of(i, index);
@@ -310,11 +337,12 @@ void arrange_plates(Stage& stage) {
   for (std::size_t i = 0; plate.size.y > 0 && i < stage.at.size(); ++i) {
     StatePlaces& state = stage.states[i];
     Rect rest = state.whole = plate_of({stage.at[i], state.side}, stage.radius, plate.size);
-    const float height = plate.heading + plate.cell.y;
+    const float height = plate.heading + plate.cell.y + plate.disk;
     const Rect log = state.side == Side::Above ? rest.cut_top(height) : rest.cut_bottom(height);
     state.words = rest;
+    if (plate.disk > 0) state.disk = {log.x, log.bottom() - plate.disk + 3, log.w, plate.disk - 4};
     if (plate.cells > 0 && stage.frame.members[i].known.last_index)
-      arrange_strip(stage, stage.frame.members[i], log, state);
+      arrange_strip(stage, stage.frame.members[i], log.inset(plate.disk > 0 ? 3 : 0, 0), state);
     stage.placer.reserve(shown_losses(stage, stage.frame.members[i]).empty() ? state.whole : log);
   }
   for (std::size_t i = 0; plate.size.y > 0 && i < stage.at.size(); ++i) {

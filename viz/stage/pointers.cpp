@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "viz/frame/find.h"
+#include "viz/frame/stored_log.h"
 #include "viz/stage/parts.h"
 
 namespace raftarium::viz {
@@ -36,7 +37,7 @@ Passing<Vec2> places_under(const Stage& stage, std::size_t i, float x, Vec2 size
         std::abs(at - x) > size.x / 2 && std::abs(at - log.center().x) < (log.w + size.x) / 2;
     for (const float line : {0.0F, size.y + 2, 2 * size.y + 4}) {
       if (line + size.y <= matrix.below + 2)
-        (misleads ? misleading : places).push_back({at, row.bottom() + 1 + line + size.y / 2});
+        (misleads ? misleading : places).push_back({at, matrix.foot_of(i) + 1 + line + size.y / 2});
     }
   }
   places.insert(places.end(), misleading.begin(), misleading.end());
@@ -66,7 +67,7 @@ void add_pointer(Stage& stage, std::size_t i, const LogPointer& pointer, Rgb col
   const float x = std::clamp(tip, row.x, row.right());
   add_label(stage,
             {pointer.region + digits(stage.frame.members[i].id.value()), 0, pen, pointer.name + value,
-             pointer.brief + value, 0, Vec2{tip, row.bottom()}},
+             pointer.brief + value, 0, Vec2{tip, matrix.foot_of(i)}},
             {"pointer", Priority::Count},
             [&stage, i, x](Vec2 size) { return places_under(stage, i, x, size); });
 }
@@ -89,7 +90,7 @@ void add_own_pointers(Stage& stage, std::size_t i) {
   const auto is_asked = [&](StageDetail detail) {
     return is_selected || (is_in_step && stage.asks_for(detail));
   };
-  if (member.durable < now.last_index &&
+  if (member.durable < now.last_index && stage.matrix.disk == 0 &&
       (has_slow_disk(member) || is_selected || stage.selection.tab == Tab::Disk))
     add_pointer(stage, i, {"durable.", "on disk through", "on disk", member.durable, member.durable},
                 theme.warning);
@@ -173,9 +174,7 @@ void add_loss_label(Stage& stage, std::size_t i, const Rect& cells, std::size_t 
       all.push_back(stage.placer.inside(box_around(at, size)).center());
     return all;
   };
-  const Words brief = count_of_losses(member, drawn) + (is_harm              ? member.harm.how
-                                                        : may_return(member) ? "may be lost"
-                                                                             : "lost");
+  const Words brief = count_of_losses(member, drawn) + (is_harm ? member.harm.how : "lost");
   add_label(stage, {"lost." + digits(member.id.value()), 0, pen, text, brief},
             {is_harm ? "lost" : "overwritten", is_harm ? Priority::Harm : Priority::Decision}, places);
 }
@@ -190,8 +189,8 @@ void add_lost_cells(Stage& stage, std::size_t i) {
   for (const EntryView& entry : shown_losses(stage, member)) {
     const Rect above = stage.cell_of(i, entry.index);
     if (above.empty()) continue;
-    const Rect cell =
-        Rect{above.x, row.bottom() + 2, above.w, std::min(stage.matrix.below - 5, 34 * stage.scale())};
+    const Rect cell = Rect{above.x, stage.matrix.foot_of(i) + 2, above.w,
+                           std::min(stage.matrix.below - 5, 34 * stage.scale())};
     stage.lost.push_back(
         {i, &entry,
          stage.placer.request({is_harm ? "lost" : "overwritten", priority, {{cell.inset(1, 0)}}, true})});
@@ -207,7 +206,7 @@ void add_lost_cells(Stage& stage, std::size_t i) {
   if (shown_losses(stage, member).empty() ||
       (drawn == ghosts_of(member).size() && std::any_of(stage.frame.members.data(), &member, has_lost_it)))
     return;
-  if (all.empty()) all = {row.x, row.bottom() + 2, 1, 20};  // they are scrolled out of view
+  if (all.empty()) all = {row.x, stage.matrix.foot_of(i) + 2, 1, 20};  // they are scrolled out of view
   add_loss_label(stage, i, all, drawn);
 }
 
@@ -219,9 +218,9 @@ void add_comparison(Stage& stage) {
   const Rect cell = stage.cell_of(own, mark.cells[0].last);
   if (cell.empty()) return;
   const Rect row = stage.matrix.row_of(own);
-  const float gap = stage.matrix.pitch - stage.matrix.row;
-  const Vec2 at{cell.center().x,
-                other < own ? row.y - gap + stage.matrix.below / 2 : row.bottom() + stage.matrix.below / 2};
+  const float gap = stage.matrix.pitch - stage.matrix.row - stage.matrix.disk;
+  const Vec2 at{cell.center().x, other < own ? row.y - gap + stage.matrix.below / 2
+                                             : stage.matrix.foot_of(own) + stage.matrix.below / 2};
   add_label(
       stage,
       {"stage.comparison", 0, stage.ui.semibold(stage.font, stage.ui.theme().text), Words(mark.comparison)},
@@ -233,6 +232,8 @@ void add_comparison(Stage& stage) {
 }  // namespace
 
 std::span<const EntryView> shown_losses(const Stage& stage, const MemberView& member) {
+  if (has_only_lost_in_crash(member) && (stage.rows ? stage.matrix.disk : stage.kept.plate.disk) > 0)
+    return {};
   const DecisionMark* decision = stage.decision;
   const bool is_news =
       decision != nullptr
@@ -286,7 +287,7 @@ void draw_pointers(const Stage& stage) {
   const auto draw = [&](const MemberView& member, const EntryView& entry, const Rect& cell) {
     if (cell.empty()) return;
     const Words which = digits(member.id.value()) + "." + digits(entry.index.value());
-    draw_ghost(stage.ui, member, entry, cell, stage.small);
+    draw_ghost(stage.ui, entry, cell, stage.small);
     stage.ui.region("ghost." + which, cell);
     stage.ui.region("replaced." + which, cell);
   };

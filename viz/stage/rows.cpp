@@ -14,6 +14,7 @@ constexpr float kMaxPitch = 150;
 constexpr float kMaxRowHeight = 64;
 constexpr float kTwoLineRow = 38;  // a cell has its term above its value
 constexpr float kUnderRow = 30;    // for a pointer or a lost entry
+constexpr float kMinDisk = 21;     // with the gap above it
 constexpr float kWordsLine = 19;   // with room for a mark around the cells below
 
 // Only the scroll bar is a window of its own, so that the stage keeps the pointer.
@@ -42,9 +43,16 @@ float measure_rows(const Stage& stage, const Rect& rest, LogMatrix& matrix) {
   matrix.header = 22 * scale;
   matrix.pitch = std::floor(std::clamp((rest.h - matrix.header) / count, 4.0F, kMaxPitch * scale));
   const float above = rest.w >= kWideRows || matrix.pitch < 2 * kWordsLine + 2 ? 0.0F : kWordsLine;
-  const float free = matrix.pitch - above;
-  const float under = free >= (kUnderRow + 20) * scale ? kUnderRow * scale : 0;
-  matrix.row = std::floor(std::min(free - under - (under > 0 ? (free - under) / 8 : 0),
+  const bool has_disks = stage.shows_disks && stage.foot_disk.empty();
+  matrix.disk =
+      has_disks ? std::floor(std::clamp((matrix.pitch - above) * 0.32F, kMinDisk, 40 * scale)) : 0;
+  const float free = matrix.pitch - above - matrix.disk;
+  const float under =
+      free >= (has_disks ? kTwoLineRow + 25 : kUnderRow + 20) * scale ? kUnderRow * scale : 0;
+  matrix.row = std::floor(std::min(free - under -
+                                       (under > 0   ? (free - under) / 8
+                                        : has_disks ? free / 6
+                                                    : 0),
                                    (above > 0 ? kTwoLineRow + 8 : kMaxRowHeight) * scale));
   if (under > 0)
     matrix.row = std::max(matrix.row, std::floor(std::min(kTwoLineRow * scale, free - 25 * scale)));
@@ -64,6 +72,9 @@ void reserve_row(Stage& stage, std::size_t i) {
   stage.placer.reserve({row.x, row.y + 2, std::min(row.right(), end + 2) - row.x, row.h - 4});
   stage.placer.reserve({row.right(), row.y + 2, matrix.progress, row.h - 4});
   stage.placer.reserve(stage.states[i].words);
+  stage.placer.reserve(stage.states[i].disk);
+  if (matrix.disk > 0 && member.process == Process::Crashed)
+    stage.placer.reserve({row.x, row.y + 2, 9 * stage.small, row.h - 4});
   if (!member.store.empty() || !member.harm.value.empty()) stage.placer.reserve(stage.states[i].values);
 }
 
@@ -74,10 +85,17 @@ void arrange_rows(Stage& stage) {
   const float scale = stage.scale();
   Rect rest = stage.area;
   const bool is_wide = rest.w >= kWideRows;
-  const float buttons = std::max(
-      {stage.client.bottom(), stage.remove_server.bottom(), is_wide ? 0 : stage.switcher.bottom()});
+  const float buttons = std::max({stage.client.bottom(), stage.remove_server.bottom(),
+                                  stage.disks_button.bottom(), is_wide ? 0 : stage.switcher.bottom()});
   rest.cut_top(std::max({buttons - rest.y, stage.switcher.bottom() - rest.y - 16, 8.0F}));
   rest.cut_bottom(ImGui::GetStyle().ScrollbarSize + 2);
+
+  const float lowest_with_disk = 2 * kMinDisk + 4 + (is_wide ? 0 : kWordsLine);
+  if (stage.shows_disks &&
+      rest.h - 22 * scale < lowest_with_disk * static_cast<float>(frame.members.size())) {
+    arrange_foot_disk(stage);
+    rest.cut_bottom(foot_disk_height(stage) - ImGui::GetStyle().ScrollbarSize);
+  }
 
   LogMatrix& matrix = stage.matrix;
   matrix.scale = scale;
@@ -112,6 +130,11 @@ void arrange_rows(Stage& stage) {
                 : Rect{row.x, row.y - above, std::min(190.0F, rest.right() - row.x - 4),
                        std::max(0.0F, above - 4)};
     if (knows_values(frame, frame.members[i])) state.values = matrix.values_in(row);
+    if (matrix.disk > 0) {
+      const float x = is_wide ? state.words.x - 4 : row.x - 22;
+      state.disk = {x, row.bottom() + 1, rest.right() - x - (is_wide ? 12.0F : 2.0F), matrix.disk - 2};
+      state.words.h = std::min(state.words.h, state.disk.y - state.words.y);
+    }
     reserve_row(stage, i);
   }
 }

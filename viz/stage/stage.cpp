@@ -50,6 +50,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_regions(stage);  // under the buttons, which are drawn with their input
   if (stage.rows) draw_rows(stage);
   draw_switcher(stage);
+  draw_disks_button(stage);
   if (frame.read_only) ui.region("stage", area);
   const StageInput input = frame.read_only ? StageInput() : take_input(stage, commands);
   draw_sites(stage, input.hovered);
@@ -60,6 +61,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_members(stage, input.hovered);
   draw_badges(stage);
   draw_plates(stage);
+  draw_disks(stage);
   draw_pointers(stage);
   draw_callouts(stage);
   draw_labels(stage);

@@ -6,6 +6,7 @@
 //   arrangement.cpp, rows.cpp, *_layout   where the servers stand: in a ring, in rows, or at sites
 //   members.cpp, plates.cpp               a server, and its words and log beside it
 //   logs*.cpp, cells.cpp, pointers.cpp    the aligned logs, for the rows and the Logs tab
+//   disks.cpp                             what is on each disk, below the log
 //   links.cpp, messages.cpp, regions.cpp  the network: paths, what travels on them, and walls
 //   callouts.cpp, caption.cpp             what a step turns on, and the sentence at the foot
 //   input.cpp, keys.cpp, words.cpp        the pointer, the keyboard and screen readers

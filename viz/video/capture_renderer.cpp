@@ -51,8 +51,9 @@ base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t ti
     const MemberView* leader = current_leader(frame_);
     selection_.member = (leader != nullptr ? *leader : frame_.members.front()).id;
   }
-  if (needs == DockTab::Needs::Disk) {
-    looking.disk_of = selection_.member;
+  if (needs == DockTab::Needs::Disk || selection_.may_show_disks()) {
+    if (needs == DockTab::Needs::Disk) looking.disk_of = selection_.member;
+    looking.disks = selection_.may_show_disks();
     frame_ = build_frame(timeline_, looking, std::move(frame_));
   }
   const PlayClock clock{static_cast<double>(time_us - capture.from_us) / 1e6 / capture.speed,

@@ -9,6 +9,7 @@
 #include "viz/frame/find.h"
 #include "viz/frame/health.h"
 #include "viz/frame/message_words.h"
+#include "viz/frame/stored_log.h"
 
 namespace raftarium::viz {
 namespace {
@@ -366,11 +367,6 @@ Callout count_callout(Counted counted, const Tally& tally, const Words& what) {
       kKinds.at(static_cast<std::size_t>(counted)), is_joint ? what : count + " " + what,
       is_joint ? in_words(tally.share(tally.old_voters)) + " old, " + count + " new" : count + " " + what,
       Tone::Normal, tally};
-}
-
-bool has_slow_disk(const MemberView& member) {
-  constexpr std::int64_t kSlowSyncUs = 10'000;
-  return member.disk.sync_min_us + member.disk.sync_mean_us >= kSlowSyncUs;
 }
 
 Words count_in_words(const Frame& frame, const Tally& tally, const ServerSet& half) {

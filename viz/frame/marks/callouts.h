@@ -79,8 +79,6 @@ struct CalloutChoice {
 Passing<Callout> callouts_of(const Frame& frame, const MemberView& member, const CalloutChoice& choice);
 // "3 of 5 votes". `what` follows the numbers, which each half of a joint configuration has for itself.
 Callout count_callout(Counted counted, const Tally& tally, const Words& what);
-// Whether its syncs take long enough to matter in the picture.
-bool has_slow_disk(const MemberView& member);
 
 // "2 of 5, needs 3". `half`: of the tally's voters.
 Words count_in_words(const Frame& frame, const Tally& tally, const ServerSet& half);

@@ -5,6 +5,7 @@
 #include "lab/telling/rules.h"
 #include "viz/drawing/sentences.h"
 #include "viz/drawing/text.h"
+#include "viz/frame/marks/disk_words.h"
 
 namespace raftarium::viz {
 namespace {
@@ -41,10 +42,19 @@ Caption caption_for(const Frame& frame, const DecisionMark* decision, bool runs)
             Caption::Tone::Harm, time_ago(frame, violation->time_us)};
   if (!runs && decision != nullptr && !decision->gist.what.empty()) {
     const DecisionMark::Sentence& gist = decision->gist;
-    return {Words(gist.what), Words(gist.rule ? gist.why : first_sentence(gist.why)), Caption::Tone::Normal,
-            time_ago(frame, decision->time_us), gist.rule ? lab::cite(*gist.rule) : ""};
+    Caption caption{Words(gist.what), Words(gist.rule ? gist.why : first_sentence(gist.why)),
+                    Caption::Tone::Normal, time_ago(frame, decision->time_us),
+                    gist.rule ? lab::cite(*gist.rule) : ""};
+    if (decision->mistake.empty()) tell_of_disk(frame, decision->server, decision->event, caption);
+    return caption;
   }
-  if (frame.focus != nullptr) return caption_of(*frame.focus, frame);
+  if (const Focus* focus = frame.focus.get()) {
+    Caption caption = caption_of(*focus, frame);
+    if (focus->also.empty()) tell_of_disk(frame, focus->server, focus->event, caption);
+    if (focus->kind == Focus::Kind::Request || focus->kind == Focus::Kind::State)
+      tell_of_sync(frame, caption);
+    return caption;
+  }
   // A task hides the focus, and leaves in the story what may be told.
   // A repeated line has the numbers of its first time.
   if (frame.story.empty()) return caption_of(Focus(), frame);

@@ -8,6 +8,7 @@
 #include "viz/frame/entry_words.h"
 #include "viz/frame/marks/harm.h"
 #include "viz/frame/marks/step.h"
+#include "viz/frame/stored_log.h"
 
 namespace raftarium::viz {
 namespace {
@@ -29,6 +30,8 @@ constexpr std::array<FocusKind, static_cast<std::size_t>(Focus::Kind::Violation)
     {Focus::Kind::PreVote, Lasts::UntilDone, 2, 0, true},
     {Focus::Kind::Election, Lasts::UntilDone, 2, 0, true},
     {Focus::Kind::Other, Lasts::Moment, 2, 0},
+    {Focus::Kind::SnapshotSent, Lasts::UntilDone, 2, 0},
+    {Focus::Kind::Storage, Lasts::Moment, 3.5, 2.2},
     {Focus::Kind::Leader, Lasts::Moment, 3, 1.8},
     {Focus::Kind::StepDown, Lasts::Moment, 3, 2.2},
     {Focus::Kind::Overwrite, Lasts::Moment, 3.5, 2.2},
@@ -114,10 +117,12 @@ Focus::Kind kind_of_topic(lab::Topic topic) {
       return Focus::Kind::StepDown;
     case lab::Topic::Overwrite:
       return Focus::Kind::Overwrite;
+    case lab::Topic::SnapshotSent:
+      return Focus::Kind::SnapshotSent;
     case lab::Topic::Recovery:
     case lab::Topic::SnapshotTaken:
-    case lab::Topic::SnapshotSent:
     case lab::Topic::SnapshotInstalled:
+      return Focus::Kind::Storage;
     case lab::Topic::Other:
       return Focus::Kind::Other;
     case lab::Topic::Violation:
@@ -145,7 +150,11 @@ Focus event_of(const lab::StoryLine& line, const sim::World& world, const lab::J
   event.index = line.index;
   event.request = line.request;
   event.is_pre_vote = line.topic == lab::Topic::PreVote;
-  event.is_by_hand = line.topic <= lab::Topic::Request && is_by_hand(line, journal);
+  event.is_by_hand = (line.topic <= lab::Topic::Request || event.kind == Focus::Kind::Storage) &&
+                     is_by_hand(line, journal);
+  if (line.topic == lab::Topic::Crash && line.time_us == world.now_us() &&
+      world.disk(line.node) != nullptr && read_stored_log(*world.disk(line.node), {}).has_torn_tail)
+    event.kind = Focus::Kind::Storage;
   event.citation = line.rule;
   if (line.topic == lab::Topic::Commit) describe_commit(world, event);
   if (line.topic >= lab::Topic::Request && line.topic <= lab::Topic::Reply)
@@ -238,7 +247,7 @@ void FocusPicker::summarize(Focus& event) {
     summarize_campaign(event);
   } else if (event.kind == Kind::Leader) {
     summarize_leader(event);
-  } else if (event.kind == Kind::Other) {
+  } else if (event.kind >= Kind::Other && event.kind <= Kind::Storage) {
     if (++repeats_[without_digits(event.what)] > kMaxRepeats) event.kind = Kind::None;
   } else if (event.kind == Kind::Violation) {
     if (++repeats_[event.citation] > 1) event.kind = Kind::None;

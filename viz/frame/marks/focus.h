@@ -31,6 +31,8 @@ struct Focus {
     PreVote,
     Election,
     Other,
+    SnapshotSent,
+    Storage,  // a write is torn, a torn tail is cut off, or a snapshot is taken or installed
     Leader,
     StepDown,
     Overwrite,

@@ -343,6 +343,10 @@ bool is_current(const Focus& focus, const Frame& frame) {
       return leads && server->status.hard_state.term == focus.term;
     case Kind::StepDown:
       return !leads;
+    case Kind::SnapshotSent:
+      return std::any_of(frame.messages.begin(), frame.messages.end(), [&](const MessageView& view) {
+        return view.message.type == raft::MessageType::MsgSnap && view.message.from == focus.server;
+      });
     default:
       return true;
   }
@@ -354,7 +358,8 @@ Caption caption_of(const Focus& focus, const Frame& frame) {
   caption.citation = focus.citation;
   if (focus.kind >= Focus::Kind::StaleRead) caption.tone = Caption::Tone::Harm;
   // The story's own sentences may have numbers, such as a restarted server's term, that the next message changes.
-  const bool is_of_story = focus.kind == Focus::Kind::Action || focus.kind == Focus::Kind::Other;
+  const bool is_of_story = focus.kind == Focus::Kind::Action || focus.kind == Focus::Kind::Other ||
+                           focus.kind == Focus::Kind::Storage;
   const bool is_past =
       traits_of(focus.kind).lasts == FocusKind::Lasts::Moment && !is_recent(frame, focus.time_us);
   if (is_of_story || is_past || !is_current(focus, frame)) caption.when = time_ago(frame, focus.time_us);
@@ -395,8 +400,10 @@ bool names_message(const Focus& focus, const Frame& frame, const MessageView& vi
     case Kind::Election:
       return is_among_servers(focus.servers, asker) &&
              (focus.is_pre_vote ? m.type == Type::MsgPreVote || m.type == Type::MsgPreVoteResp : is_ballot);
+    case Kind::SnapshotSent:
+      return asker == focus.server && m.type == Type::MsgSnap;
     case Kind::Other:
-      return asker == focus.server && (m.type == Type::MsgSnap || m.type == Type::MsgTimeoutNow);
+      return asker == focus.server && m.type == Type::MsgTimeoutNow;
     default:
       return false;
   }

@@ -237,9 +237,13 @@ void draw_other_run(const SidesRoom& room, Selection& current, Selection& other,
   other.chosen = current.chosen;
   const raft::NodeId shared = other.member;
   other.stage.rows = current.stage.rows;
+  other.stage.shows_disks = current.stage.shows_disks;
+  other.stage.hides_disks = current.stage.hides_disks;
   other.stage.offers_actions = current.stage.offers_actions;
   draw_run(room, which, other, acts, area);
   current.stage.rows = other.stage.rows;
+  current.stage.shows_disks = other.stage.shows_disks;
+  current.stage.hides_disks = other.stage.hides_disks;
   if (other.member != shared || other.chosen != current.chosen) current.select(other.member);
   // Selecting something opens its inspector. A gesture or a menu belongs to this selection until it has ended.
   const bool is_busy = other.stage.gesture.kind != Gesture::Kind::None || !other.open_popup.empty() ||

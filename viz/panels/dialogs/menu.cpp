@@ -98,6 +98,16 @@ void add_acts(const Frame& frame, const MemberView& member, std::vector<MenuRow>
     rows.back().danger = act == Act::Crash;
   }
   add_disk(member, DiskPart::Everyday, rows);
+  if (member.process == Process::Running) {
+    rows.push_back({"disk.tear_write",
+                    "Tear a write",
+                    "A client writes, and this server loses power while it stores the entry.",
+                    "",
+                    {},
+                    {},
+                    true});
+    rows.back().batch = {about(sim::Command::Kind::TearWrite, member.id), next_put(frame, raft::kNone)};
+  }
   if (member.process != Process::Crashed)
     rows.push_back({"ask", "Send request", text::kAsk, "", {}, MenuPage::Ask});
   rows.push_back({"disk", "Disk", text::kDiskMenu, "", {}, MenuPage::Disk});

@@ -10,6 +10,7 @@
 #include "viz/actions/offers.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
+#include "viz/frame/marks/disk_words.h"
 #include "viz/panels/inspector/offer_row.h"
 #include "viz/panels/inspector/sheet.h"
 #include "viz/panels/panels.h"
@@ -195,12 +196,15 @@ void draw_details(const DiskView& disk, const RecordView* record, const std::vec
   ImGui::EndChild();
 }
 
-Words summary_of(const DiskView& disk) {
+Words summary_of(const DiskView& disk, const MemberView& member) {
+  if (const Words outcome = outcome_in_words(member);
+      !outcome.empty() && member.process == Process::Crashed)
+    return "Not synced at the crash: " + outcome + ". " + disk.damage;
   if (!disk.damage.empty()) return Words(disk.damage);
   if (disk.unsynced == 0) return "All records are synced, so a power failure would lose none.";
   const bool one = disk.unsynced == 1;
   return digits(disk.unsynced) + (one ? " record is" : " records are") +
-         " not synced. A power failure would lose " + (one ? "it." : "them.");
+         " not synced. A power failure may lose " + (one ? "it." : "them.");
 }
 
 // Leaves out offers that open a form, because the records need the room. The member's menu has them.
@@ -240,7 +244,7 @@ void draw_disk(const Frame& frame, Selection& selection, CommandSink& commands, 
   rest.cut_top(end - rest.y + 4);
   const bool calm = disk.damage.empty() && disk.unsynced == 0;
   const Pen summary = ui.regular(type::kSmall, calm ? theme.muted : theme.warning);
-  const Words words = summary_of(disk);
+  const Words words = summary_of(disk, *member);
   // Descriptions of faults may take a second line.
   constexpr int kMostLines = 2;
   const Words shown = fitted_lines(summary, words, rest.w - 8, kMostLines);

@@ -13,6 +13,7 @@
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 #include "viz/frame/health.h"
+#include "viz/frame/marks/disk_words.h"
 #include "viz/frame/quorum.h"
 #include "viz/panels/inspector/member_tables.h"
 #include "viz/panels/inspector/sheet.h"
@@ -86,6 +87,9 @@ Words disk_words(const MemberView& member) {
   const auto add = [&](const Words& what) { words += (words.empty() ? "" : ", ") + what; };
   if (member.durable < member.status.last_index && member.process != Process::Crashed)
     add("synced through " + number(member.durable));
+  if (const Words outcome = outcome_in_words(member);
+      !outcome.empty() && member.process == Process::Crashed)
+    add(outcome);
   if (member.disk.sync_min_us + member.disk.sync_mean_us > 0)
     add("fsync takes " + text::duration(member.disk.sync_min_us + member.disk.sync_mean_us));
   if (member.disk.full) add("full");

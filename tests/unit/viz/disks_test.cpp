@@ -1,0 +1,219 @@
+// The disks and the snapshots on the stage, against the bytes of the simulated disks.
+
+#include <algorithm>
+#include <map>
+
+#include "base/prng.h"
+#include "base/text.h"
+#include "screen.h"
+#include "storage/recovery.h"
+#include "support/seeds.h"
+#include "support/test.h"
+#include "viz/actions/acts.h"
+
+namespace raftarium::viz {
+namespace {
+
+class DiskScreen : public Screen {
+ public:
+  DiskScreen(const std::string& cluster, const std::string& actions, bool rows, Vec2 size = {1280, 800},
+             std::uint64_t seed = 1)
+      : Screen(size) {
+    REQUIRE(app()
+                .open_text("test.json",
+                           base::text(R"({"raftarium": 8, "title": "T", "duration": "6s", "seed": )", seed,
+                                      R"(, "cluster": {)", cluster,
+                                      R"(}, "actions": [{"at": "10ms", "do": "timeout", "node": "S1"})",
+                                      actions, "]}"))
+                .ok());
+    app().set_playing(false);
+    app().workbench().selection().stage.rows = rows;
+  }
+  void go_to(std::int64_t ms) {
+    app().seek(ms * 1000);
+    draw(6, kLongPictureS);
+  }
+  bool says(const std::string& region, const std::string& text) {
+    std::string words = words_in(region);
+    std::replace(words.begin(), words.end(), '\n', ' ');
+    return words.find(text) != std::string::npos;
+  }
+  const storage::MemoryDisk& disk(std::uint64_t id) {
+    return *app().workbench().timeline().world().disk(raft::NodeId(id));
+  }
+  // By index: "synced", "torn" and so on.
+  std::map<std::uint64_t, std::string> drawn_records(std::uint64_t id) const {
+    std::map<std::uint64_t, std::string> records;
+    for (const char* state : {"synced", "unsynced", "kept", "torn", "lost"}) {
+      const std::string prefix = base::text("disk.", state, ".", id, ".");
+      for (const std::string& name : regions()) {
+        if (name.starts_with(prefix)) records[std::stoull(name.substr(prefix.size()))] = state;
+      }
+    }
+    return records;
+  }
+};
+
+storage::Recovered recovered_from(storage::MemoryDisk disk) {
+  auto found = storage::recover(disk, std::nullopt, disk.names());
+  REQUIRE(found.ok());
+  return std::move(*found);
+}
+
+bool has_run_of(char letter, const storage::MemoryDisk& disk) {
+  const std::vector<std::uint8_t> bytes = disk.contents("00000001.wal");
+  return std::search_n(bytes.begin(), bytes.end(), 8, static_cast<std::uint8_t>(letter)) != bytes.end();
+}
+
+constexpr const char* kThree = R"("members": 3, "latency_min": "10ms", "latency_mean": "0s")";
+constexpr const char* kTear = R"(, {"at": "500ms", "do": "put", "key": "x", "value": "7"},
+    {"at": "1s", "do": "tear_write", "node": "S3"}, {"at": "1s", "do": "put", "key": "x", "value": "8"},
+    {"at": "2s", "do": "restart", "node": "S3"})";
+
+}  // namespace
+
+TEST_SUITE("disks on the stage") {
+  TEST_CASE("after random power failures, each drawn record is what the disk's bytes say") {
+    std::map<std::string, int> seen;
+    const test::Seeds seeds = test::seeds_of("RAFTARIUM_POWER_FAILURES", {1, test::sized(24, 60, 2000)});
+    for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
+      CAPTURE(seed);
+      base::Prng dice(seed);
+      // The entry at index 2 consists of the letter b, and so on.
+      std::string actions = R"(, {"at": "300ms", "do": "set_disk", "sync_min": "60ms"})";
+      for (std::size_t index = 2; index <= 6; ++index) {
+        actions += base::text(
+            R"(, {"at_ms": )", 400 + 25 * index, R"(, "do": "put", "key": "x", "value": ")",
+            std::string(8 + dice.below(seed % 2 == 0 ? 900 : 90), static_cast<char>('a' + index - 1)),
+            "\"}");
+      }
+      const std::uint64_t id = 1 + dice.below(3);
+      const std::int64_t crash_ms = 465 + dice.below(120);
+      actions += base::text(R"(, {"at_ms": )", crash_ms,
+                            R"(, "do": "crash", "unsynced": "torn", "node": "S)", id, "\"}");
+      DiskScreen screen(kThree, actions, true, {1280, 800}, seed);
+
+      screen.go_to(crash_ms - 1);
+      storage::MemoryDisk durable = screen.disk(id).without_faults();
+      durable.crash([] { return false; });
+      const std::uint64_t synced = recovered_from(durable).replay.last_index().value();
+      const std::uint64_t written =
+          recovered_from(screen.disk(id).without_faults()).replay.last_index().value();
+      EXPECT(screen.drawn_records(id).size() == written);
+      for (const auto& [index, state] : screen.drawn_records(id))
+        EXPECT(state == (index <= synced ? "synced" : "unsynced"));
+
+      screen.go_to(crash_ms + 1);
+      const storage::Recovered left = recovered_from(screen.disk(id).without_faults());
+      EXPECT(screen.frame().members[id - 1].status.last_index == left.replay.last_index());
+      EXPECT(screen.drawn_records(id).size() >= written);
+      EXPECT(screen.says(base::text("disk.strip.", id),
+                         base::text("term ", left.replay.hard_state().term, ", voted for S1")));
+      for (const auto& [index, state] : screen.drawn_records(id)) {
+        CAPTURE(index);
+        ++seen[state];
+        EXPECT((state == "synced" || state == "kept") == (index <= left.replay.last_index().value()));
+        if (state == "kept") EXPECT(index > synced);
+        if (state == "torn") EXPECT(left.end.torn.has_value());
+        if (state == "lost") EXPECT_FALSE(has_run_of(static_cast<char>('a' + index - 1), screen.disk(id)));
+      }
+    }
+    for (const char* state : {"kept", "torn", "lost"}) EXPECT_MESSAGE(seen[state] > 0, state);
+  }
+
+  TEST_CASE(
+      "a torn write is drawn and told from the sync to the repair, as a ring and as rows, also on a phone") {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+      for (const bool rows : {false, true}) {
+        CAPTURE(size.x);
+        CAPTURE(rows);
+        DiskScreen screen(kThree, kTear, rows, size);
+        screen.go_to(900);
+        EXPECT_FALSE(screen.has("disk.strip.3"));
+        screen.go_to(1040);
+        EXPECT(screen.drawn_records(3).at(3) == "unsynced");
+        EXPECT(screen.says("disk.strip.3", "syncing"));
+        screen.go_to(1060);
+        EXPECT(screen.drawn_records(3).at(3) == "torn");
+        EXPECT(screen.says("stage", "memory is empty"));
+        EXPECT_FALSE(screen.has("log.3.2"));
+        EXPECT(screen.says("panel.caption", "Only a part of x=8 has reached its disk"));
+        screen.go_to(2000);
+        EXPECT(screen.says("panel.caption", "cuts the torn tail"));
+        EXPECT(screen.says("disk.strip.3", "cut off"));
+        EXPECT(screen.has("log.3.2"));
+        screen.go_to(2400);
+        EXPECT(screen.drawn_records(3).at(3) == "synced");
+        screen.go_to(5500);
+        EXPECT_FALSE(screen.has("disk.strip.3"));
+      }
+    }
+  }
+
+  TEST_CASE("the tabs Disk and Server say the same of a torn write as the stage") {
+    DiskScreen screen(kThree, kTear, false);
+    screen.app().workbench().selection().select(raft::NodeId(3));
+    screen.app().workbench().selection().open(Tab::Disk);
+    screen.go_to(1060);
+    EXPECT(screen.says("disk.summary", "x=8 is torn"));
+    EXPECT(screen.read(Area::Inspector).find("x=8 is torn") != std::string::npos);
+  }
+
+  TEST_CASE("three gestures tear a write, without a slow disk") {
+    DiskScreen screen(kThree, "", false);
+    screen.go_to(500);
+    for (const char* region : {"member.2", "offer.more", "menu.disk.tear_write"}) screen.click(region);
+    screen.go_to(700);
+    EXPECT(screen.drawn_records(2).at(2) == "torn");
+  }
+
+  TEST_CASE("the button Disks shows them; seven servers have one each, and of fifteen one is shown") {
+    for (const bool rows : {false, true}) {
+      for (const std::size_t servers : {7U, 15U}) {
+        DiskScreen screen(base::text(R"("members": )", servers), "", rows);
+        screen.go_to(500);
+        const auto strips = [&] {
+          const std::vector<std::string> all = screen.regions();
+          return std::count_if(all.begin(), all.end(),
+                               [](const std::string& name) { return name.starts_with("disk.strip."); });
+        };
+        EXPECT(strips() == 0);
+        screen.click("stage.disks");
+        screen.go_to(600);
+        EXPECT(strips() == (servers == 7 ? 7 : 1));
+        screen.click("stage.disks");
+        EXPECT(strips() == 0);
+      }
+    }
+  }
+
+  TEST_CASE("a snapshot is a short block with its state, which stays in view and travels to a follower") {
+    const char* actions = R"(, {"at": "200ms", "do": "crash", "node": "S3"},
+        {"at": "300ms", "do": "load", "key": "k", "count": 5}, {"at": "800ms", "do": "put", "key": "x", "value": "6"},
+        {"at": "1s", "do": "snapshot", "node": "S1"}, {"at": "1100ms", "do": "load", "key": "k", "count": 6},
+        {"at": "2s", "do": "restart", "node": "S3"})";
+    for (const bool rows : {false, true}) {
+      CAPTURE(rows);
+      DiskScreen screen(kThree, actions, rows);
+      for (const std::int64_t ms : {1000, 1900}) {
+        screen.go_to(ms);
+        EXPECT(screen.says("snapshot.1", "x=6"));
+        EXPECT(screen.region("snapshot.1").w < 130);
+      }
+      const auto is_snapshot = [](const MessageView& view) {
+        return view.message.type == raft::MessageType::MsgSnap;
+      };
+      screen.go_to(2000);
+      for (int step = 0; step < 40 && std::none_of(screen.frame().messages.begin(),
+                                                   screen.frame().messages.end(), is_snapshot);
+           ++step)
+        screen.click("transport.step");
+      screen.draw(6, Screen::kLongPictureS);
+      EXPECT(screen.says("stage.leading", "snapshot: x=6"));
+      screen.go_to(3000);
+      EXPECT(screen.says("snapshot.3", "x=6"));
+    }
+  }
+}
+
+}  // namespace raftarium::viz
