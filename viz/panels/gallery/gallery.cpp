@@ -21,7 +21,7 @@ constexpr float kGroup = 38;    // height of a group's name
 constexpr float kGroups = 190;  // width of the list of groups
 constexpr std::size_t kMostColumns = 3;
 
-using Shown = std::vector<const ScenarioInfo*>;
+using ScenarioList = std::vector<const ScenarioInfo*>;
 
 // Searches again only if the query, the gallery or the answers have changed.
 struct KeptMatches {
@@ -48,7 +48,7 @@ Pen pen_of_line(const Ui& ui) { return ui.regular(type::kSmall, ui.theme().muted
 struct Showcase {
   std::string title = "Gallery";
   std::string hint = text::kGallery;
-  Shown shown;
+  ScenarioList shown;
   const GalleryMatches* matches = nullptr;  // if there is a query; `shown` is then ranked, not grouped
   const TaskSet* making = nullptr;          // a click adds a task to this assignment instead of opening it
   bool is_loading = false;                  // there is a query, but the search is not prepared yet
@@ -135,7 +135,7 @@ bool has_room_for_groups(const std::vector<ScenarioInfo>& all, const Rect& area)
 
 // Draws a button for each group at the top of `area`, and cuts them off it. Returns the group that was clicked, or
 // null.
-const std::string* draw_groups(const Shown& shown, Ui& ui, Rect& area) {
+const std::string* draw_groups(const ScenarioList& shown, Ui& ui, Rect& area) {
   const std::string* wanted = nullptr;
   const std::string* last = nullptr;
   for (const ScenarioInfo* info : shown) {
@@ -172,7 +172,7 @@ void draw_matching_answers(const GalleryMatches& matches, const Rect& column, Ro
 
 Outcome draw_shown(const Showcase& showcase, const Chrome& chrome, Ui& ui, const Rect& rest,
                    const std::string* wanted) {
-  const Shown& shown = showcase.shown;
+  const ScenarioList& shown = showcase.shown;
   ImGui::SetCursorScreenPos(im(rest.min()));
   ImGui::BeginChild("gallery", {rest.w, rest.h}, ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
   if (showcase.has_new_query) ImGui::SetScrollY(0);
@@ -273,14 +273,14 @@ void draw_gallery_buttons(const Chrome& chrome, Selection& selection, CommandSin
 }
 
 // Down moves from the text field to the first card.
-void leave_field(const Shown& shown, Ui& ui) {
+void leave_field(const ScenarioList& shown, Ui& ui) {
   if (!ImGui::IsKeyPressed(ImGuiKey_DownArrow) || shown.empty()) return;
   ImGui::ClearActiveID();
   ui.focus_on(tile_name(*shown.front()));
 }
 
 // At the right end of `head`, not further left than `after`.
-Written draw_search(const Shown& shown, Selection& selection, Ui& ui, Rect& head, float after) {
+Written draw_search(const ScenarioList& shown, Selection& selection, Ui& ui, Rect& head, float after) {
   const Theme& theme = ui.theme();
   const Rect field =
       head.cut_right(std::min(240.0F, head.right() - after)).inset(6, ui.narrow() ? 4.0F : 7.0F);
@@ -306,7 +306,7 @@ Outcome draw_showcase(const Chrome& chrome, Selection& selection, CommandSink& c
   const Pen title = ui.semibold(ui.narrow() ? type::kLarge : type::kTitle, theme.text);
   draw_text(ui.list(), title, {head.x + 8, head.center().y}, showcase.title);
   const float after = head.x + 8 + text_width(title, showcase.title) + (ui.narrow() ? 4.0F : 18.0F);
-  const Shown& shown = showcase.shown;
+  const ScenarioList& shown = showcase.shown;
   const Written written = draw_search(shown, selection, ui, head, after);
   if (written.entered && showcase.is_loading) {
     search::prepare();
