@@ -4,14 +4,31 @@
 
 namespace raftarium::viz {
 
-void Notices::say(const std::string& notice, bool bad) {
+void Notices::show(const Notice& notice) {
   constexpr double kMinS = 2.5;
   constexpr double kSecondsPerByte = 0.04;  // long notices take longer to read
-  chrome_.notice = notice;
-  chrome_.notice_is_bad = bad;
-  left_s_ = kMinS + static_cast<double>(notice.size()) * kSecondsPerByte;
+  chrome_.notice = notice.text;
+  chrome_.notice_is_bad = notice.is_bad;
+  left_s_ = kMinS + static_cast<double>(notice.text.size()) * kSecondsPerByte;
   pacer_.stay_awake(left_s_);
+}
+
+void Notices::say(const std::string& notice, bool bad) {
+  covered_.reset();
+  show({notice, bad});
   if (bad && notice.find('\n') != std::string::npos) show_report("That did not work", notice);
+}
+
+void Notices::show_progress(const std::string& text) {
+  if (!covered_) covered_ = Notice{chrome_.notice, chrome_.notice_is_bad};
+  show({text, false});
+}
+
+void Notices::end_progress() {
+  if (!covered_) return;
+  const Notice covered = std::move(*covered_);
+  dismiss();
+  if (!covered.text.empty()) show(covered);
 }
 
 void Notices::show_report(std::string title, std::string text) {
@@ -41,6 +58,7 @@ void Notices::report(const base::Status& status) {
 
 void Notices::dismiss() {
   left_s_ = 0;
+  covered_.reset();
   chrome_.notice.clear();
 }
 

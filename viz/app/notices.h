@@ -2,6 +2,7 @@
 // Notices: shows a message to the user for a few seconds. An error of several lines opens a pop-up instead.
 
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "base/result.h"
@@ -17,6 +18,9 @@ class Notices {
       : chrome_(chrome), selection_(selection), pacer_(pacer) {}
 
   void say(const std::string& notice, bool bad);
+  // Covers the current notice until end_progress(), which gives it its full time again.
+  void show_progress(const std::string& text);
+  void end_progress();
   // Says the error, if there is one.
   void report(const base::Status& status);
   // Opens the pop-up, whatever the text's length.
@@ -30,11 +34,18 @@ class Notices {
   void advance(double real_s);
 
  private:
+  struct Notice {
+    std::string text;
+    bool is_bad = false;
+  };
+  void show(const Notice& notice);
+
   Chrome& chrome_;
   Selection& selection_;
   Pacer& pacer_;
   double left_s_ = 0;
-  std::string copy_subject_;  // arguments of the last copy()
+  std::optional<Notice> covered_;  // nullopt unless progress is shown
+  std::string copy_subject_;       // arguments of the last copy()
   std::string copy_remark_;
 };
 

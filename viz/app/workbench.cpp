@@ -324,11 +324,11 @@ void Workbench::continue_seek() {
   const std::int64_t target_us = *source_.seek_target_us();
   source_.seek_gradually(target_us);
   if (is_seeking()) {
-    return say(kept("Seeking to " + text::seconds(target_us, 1) + " s, now at " +
-                    text::seconds(timeline().now_us(), 1) + " s. Any action cancels it."),
-               false);
+    return notices_.show_progress(kept("Seeking to " + text::seconds(target_us, 1) + " s, now at " +
+                                       text::seconds(timeline().now_us(), 1) +
+                                       " s. Any action cancels it."));
   }
-  notices_.dismiss();
+  notices_.end_progress();
   compare_with_recording();
 }
 

@@ -56,6 +56,15 @@ struct Dials : Screen {
 };
 
 TEST_SUITE("settings") {
+  TEST_CASE("a replay that takes several frames shows its progress, and then says that it has happened") {
+    Dials lab("first_election", 400'000'000);
+    while (lab.app().seeking()) lab.draw();
+    lab.click("settings.pre_vote");
+    REQUIRE(lab.view("notice").starts_with("Seeking to"));
+    while (lab.app().seeking()) lab.draw();
+    EXPECT(lab.view("notice").starts_with("Replayed from the start with the new setting."));
+  }
+
   TEST_CASE("a change says that the run was replayed, unless the run has not begun") {
     Dials lab;
     lab.click("settings.more");
