@@ -37,6 +37,7 @@ constexpr float kUsualHeight = 788;
 constexpr float kLowHeight = 584;
 constexpr float kUsualStage = 136;  // plus kForEachServer for each server
 constexpr float kForEachServer = 18;
+constexpr float kMinStageAboveTimeline = 340;  // with its caption
 constexpr float kUsualLogs = 138;
 constexpr float kMostLogs = 168;
 constexpr float kMostNarrowDock = 300;  // without a card; on a tablet the stage gets the rest
@@ -73,7 +74,7 @@ float least_logs(const Sight& sight) {
 
 // With its tabs. `rest`: the room of stage and dock.
 float dock_height(Vec2 window, const Rect& rest, bool dock_high, const Sight& sight) {
-  float height = std::clamp(rest.h * 0.36F, std::min(150.0F, rest.h * 0.42F), 330.0F);
+  float height = std::clamp(rest.h * 0.36F, std::min(sight.hall ? 150.0F : 200.0F, rest.h * 0.42F), 330.0F);
   if (sight.logs > 0) {
     const float spare = rest.h - kStageShare * window.x * window.y / rest.w - kDockTabRow;
     height = std::min(kDockTabRow + std::floor(std::clamp(spare, least_logs(sight), sight.logs)),
@@ -196,6 +197,10 @@ void place_card(Layout& out, Rect& rest, float card, const Sight& sight) {
     out.card = rest.cut_bottom(std::clamp(card, sight.fixed_card ? most : 0.0F, limit));
     const bool has_transport = sight.fixed_card ? sight.playback : !sight.still;
     if (sight.dock && rest.h >= kLeastStage + 2 * kTransport) out.tabs = rest.cut_bottom(kTouchTarget);
+    // A lesson's card has the room of the timeline, which carries the clock.
+    if (sight.timeline && has_transport && !sight.fixed_card &&
+        rest.h - kTransport - kLowTimeline >= kMinStageAboveTimeline)
+      out.timeline = rest.cut_bottom(kLowTimeline);
     out.transport = rest.cut_bottom(has_transport ? kTransport : 0);
     out.stage = rest.cut_top(rest.h);
     return;

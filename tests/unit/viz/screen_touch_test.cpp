@@ -221,6 +221,7 @@ TEST_SUITE("touch") {
 
   TEST_CASE("a tap on a link's end opens a menu and cuts nothing") {
     Telephone telephone;
+    telephone.finish_gliding();  // a moment's card has just given its room back
     const std::size_t branches = telephone.frame().branches.size();
     telephone.click("link.3.4");
     REQUIRE(telephone.has("menu.link.cut"));

@@ -271,6 +271,22 @@ TEST_SUITE("the first visit") {
     }
   }
 
+  TEST_CASE(
+      "in a low window the card leaves most of its column to the story, and its buttons stay in place") {
+    FirstPlayer visitor({1366, 650});
+    const Rect button = visitor.region("card.try.2");
+    visitor.click("card.try.1");
+    REQUIRE(visitor.has("card.verdict"));
+    EXPECT(visitor.region("card.try.2") == button);
+    EXPECT(visitor.region("panel.story").h >= 2 * visitor.region("panel.card").h);
+  }
+
+  TEST_CASE("on a phone the first play has the course, the views, the clock and the timeline in sight") {
+    const FirstPlayer visitor({390, 844});
+    for (const char* name : {"course", "views", "time", "timeline", "card.try.0"})
+      EXPECT_MESSAGE(visitor.has(name), std::string(name));
+  }
+
   TEST_CASE("the card's split moves no server, and leaves a majority that can elect a leader") {
     for (std::uint64_t crashed = 1; crashed <= 5; ++crashed) {
       CAPTURE(crashed);

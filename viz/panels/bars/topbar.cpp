@@ -1,6 +1,7 @@
 // The top bar of every view: the open scenario, the four views, Undo and Redo, and the menus.
 
 #include <algorithm>
+#include <cmath>
 
 #include "classroom/handbook.h"
 #include "viz/actions/answer_card.h"
@@ -12,7 +13,7 @@ namespace raftarium::viz {
 namespace {
 
 constexpr float kViewsWidth = 352;
-constexpr float kViewPickerWidth = 102;
+constexpr float kPickerPadding = 36;  // px beside the title, with the chevron
 constexpr float kTransportWidth = 264;
 
 Words place_in_course(const AnswerCard& card, bool follows_path, bool is_brief) {
@@ -188,10 +189,10 @@ struct TopBar {
       const Item it = ui.item(Words("view.") + info.name, at);
       ui.call(control.words(), is_shown);
       ui.listed().disabled = closed != nullptr;
-      if (is_shown || (it.hovered && closed == nullptr))
-        fill(ui.list(), at, ink(is_shown ? theme.accent : theme.hover), kCorner);
-      const Pen pen = is_shown ? ui.semibold(type::kBody, theme.on_accent)
-                               : ui.medium(type::kBody, theme.text, closed != nullptr ? 0.4F : 1.0F);
+      if (is_shown || (it.hovered && closed == nullptr)) fill(ui.list(), at, ink(theme.hover), kCorner);
+      if (is_shown) outline(ui.list(), at, ink(theme.line), kCorner);
+      const Pen pen = is_shown ? ui.semibold(type::kBody, theme.text)
+                               : ui.medium(type::kBody, theme.muted, closed != nullptr ? 0.5F : 1.0F);
       draw_text(ui.list(), pen, at.center(), control.words(), Align::Center);
       ui.tooltip(closed != nullptr ? closed : control.tooltip);
       if (it.focused) ui.ring(at);
@@ -213,9 +214,11 @@ struct TopBar {
       const Rect room = row.cut_right(row.right() - x + 12);
       return draw_views({x, room.y - 1, kViewsWidth, room.h + 2});
     }
-    if (chrome.card && row.w < title + kViewPickerWidth + 40) return;
     const char* shown = control_named(view_info(chrome.view).control).words();
-    if (draw_picker(ui, row.cut_right(kViewPickerWidth), "views", shown, "", "Choose a view."))
+    const float picker = std::ceil(text_width(ui.medium(type::kBody, 0), shown)) + kPickerPadding + 1;
+    // A phone shows the title on two lines.
+    if (chrome.card && row.w < title / (ui.narrow() ? 2.0F : 1.0F) + picker + 40) return;
+    if (draw_picker(ui, row.cut_right(picker), "views", shown, "", "Choose a view."))
       selection.open_popup = "views";
     ui.call(Words("View: ") + shown);
     row.cut_right(4);
@@ -232,7 +235,7 @@ bool draw_picker(Ui& ui, const Rect& area, std::string_view name, std::string_vi
   fill(ui.list(), area, ink(it.hovered ? t.hover : t.raised), kCorner);
   outline(ui.list(), area, ink(t.line), kCorner);
   const float y = area.center().y;
-  float room = area.w - 36;
+  float room = area.w - kPickerPadding;
   float x = area.x + 12;
   if (icon != Icon::None) {
     draw_icon(ui.list(), icon, {x + 5, y}, 6, ink(t.muted));
@@ -243,7 +246,13 @@ bool draw_picker(Ui& ui, const Rect& area, std::string_view name, std::string_vi
   const Pen small = ui.regular(type::kSmall, t.muted);
   const float detail_width = detail.empty() ? 0 : text_width(small, detail) + 12;
   const Words shown = fitted(pen, title, room);
-  draw_text(ui.list(), pen, {x, y}, shown);
+  if (area.h >= kTouchTarget && text_width(pen, title) > room) {
+    const Pen tight = ui.medium(type::kSmall, t.text);
+    const Words lines = fitted_lines(tight, title, room, 2);
+    draw_wrapped(ui.list(), tight, {x, y - wrapped_height(tight, room, lines) / 2}, room, lines);
+  } else {
+    draw_text(ui.list(), pen, {x, y}, shown);
+  }
   room -= text_width(pen, shown);
   if (detail_width > 0 && room >= detail_width) {
     draw_text(ui.list(), small, {x + 12 + text_width(pen, shown), y + 0.5F}, detail);
@@ -289,7 +298,7 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
   if (chrome.card &&
       (guide.is_calm() ? !chrome.can_show(View::Logs) : is_task && is_about_runs(chrome.view)))
     return bar.draw_calm(!layout.step_bar.empty());
-  if (area.w >= 700) bar.draw_course_link();  // otherwise it is under More
+  if (area.w >= 380) bar.draw_course_link();  // otherwise it is under More
   bar.draw_buttons();
   bar.draw_middle(!layout.narrow && chrome.plays && layout.transport.empty() && layout.step_bar.empty());
   const Words count = digits(frame.members.size()) + (frame.members.size() == 1 ? " server" : " servers");

@@ -11,11 +11,11 @@ namespace {
 
 constexpr float kSuggestionGap = 8;
 
-// The buttons stand in one column beside the stage, and in two below it or in a low window. Two columns have four
-// cells, so the link gives way to a fourth button, and the title to the sentence.
+// The buttons stand in one column beside the stage, and in two below it or in a low window, where the story needs
+// the room. Two columns have four cells, so the link gives way to a fourth button, and the title to the sentence.
 struct SuggestionGrid {
   SuggestionGrid(bool narrow, float width)
-      : columns(narrow || width > 500 || ImGui::GetIO().DisplaySize.y < 600 ? 2 : 1),
+      : columns(narrow || width > 500 || ImGui::GetIO().DisplaySize.y < 760 ? 2 : 1),
         margin(narrow ? 10 : 18),
         head(columns == 1 ? 74 : 56),
         row(narrow ? kTouchTarget : 34) {}
