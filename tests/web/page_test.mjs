@@ -95,7 +95,7 @@ test('graphics that are not restored are reported, and nothing is lost', async (
 test('errors in a link are reported, and its valid parts apply', async ({ open, picture }) => {
   const lab = await open('?scenario=brain_split&t=soon&paused');
   const { notice, scenario, playing } = await lab.view();
-  assert.match(notice, /unknown scenario "brain_split".*first_election.*leader_crash.*split_brain/);
+  assert.match(notice, /unknown scenario "brain_split"; the gallery lists all scenarios/);
   assert.match(notice, /t: expected a time in microseconds.*"soon"/);
   assert.deepEqual([scenario, playing], ['first_election', false]);
   await picture(lab, 'page-unknown-scenario');

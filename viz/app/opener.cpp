@@ -45,6 +45,14 @@ std::string without_tasks(const LinkParts& parts) {
   return classroom::brings_tasks(parts.fragment) ? link : link + parts.fragment;
 }
 
+// The library lists every known name, which suits a terminal, but would cover the stage.
+base::Error without_known_names(base::Error error) {
+  const std::size_t list = error.message.rfind("; known: ");
+  if (error.message.starts_with("unknown scenario") && list != std::string::npos)
+    error.message.replace(list, std::string::npos, "; the gallery lists all scenarios");
+  return error;
+}
+
 }  // namespace
 
 base::Status Opener::open_built_in(const std::string& name) {
@@ -281,7 +289,7 @@ base::Status Opener::open_cluster_link(const std::string& link) {
   const LinkParts parts = parts_of_link(link);
   if (lab::is_link(parts.fragment)) return open_text("shared", parts.fragment);
   auto scenario = classroom::linked_scenario(parts.query);
-  if (!scenario) return scenario.error();
+  if (!scenario) return without_known_names(scenario.error());
   const std::string name = scenario->name;
   // A built-in scenario is reopened by its name, so a reload would give the outcome away.
   sessions_.open(name, std::move(scenario).value(), !classroom::hides_outcome(parts.query));
@@ -326,6 +334,7 @@ base::Status Opener::open_document(const classroom::Content& content) {
 void Opener::look_as(const std::string& query) {
   if (!bench_.has_cluster()) return;
   const LinkParts parts{query, {}};
+  if (parts.has("stage")) bench_.screen().keep_arrangement();
   base::Status changed = parts.has("with") ? settings_.change(parts.value("with"), true) : base::Status();
   if (!changed) changed = base::Error{"link: with: " + changed.error().message};
   if (changed && parts.has("compare")) changed = comparer_.follow_link(parts.value("compare"));

@@ -87,6 +87,23 @@ void ClusterScreen::follow_violations(const Frame& frame) {
   if (!broken || !sight_.properties) selection_.violation = false;
 }
 
+// A ring that a dock has made low has no room for its logs and walls, so free play shows the rows instead. The Logs tab
+// has the logs already, and the rows cannot show sites.
+void ClusterScreen::fit_arrangement(const Frame& frame, const Sight& sight, const Layout& layout) {
+  constexpr float kMinRingHeight = 290;
+  const bool wants_rows = !layout.narrow && !layout.dock.empty() && layout.stage.h < kMinRingHeight &&
+                          selection_.tab != Tab::Logs && !selection_.guide.leads() && !sight.hall &&
+                          frame.cluster != nullptr && frame.cluster->sites.empty();
+  if (arrangement_ == Arrangement::Default && wants_rows && !had_rows_) {
+    arrangement_ = Arrangement::RowsWhileLow;
+    selection_.stage.rows = had_rows_ = true;
+  } else if (arrangement_ == Arrangement::RowsWhileLow && !wants_rows) {
+    arrangement_ = Arrangement::Default;
+    // An answer or a lesson has set its own arrangement.
+    if (!selection_.guide.leads()) selection_.stage.rows = had_rows_ = false;
+  }
+}
+
 void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
   const Vec2 window = vec(ImGui::GetIO().DisplaySize);
   ui.set_live(playback_.playing());
@@ -98,10 +115,11 @@ void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
   if (playback_.playing() || frozen_at_ != std::pair(shown.event, shown.time_us)) frozen_at_.reset();
   ui.set_frozen(frozen_at_.has_value());
   selection_.guide.line = chrome_.card ? std::string_view(chrome_.card->line) : "";
-  // The rows show all that the Logs tab would.
-  if (selection_.stage.rows != std::exchange(had_rows_, selection_.stage.rows) && had_rows_ &&
-      selection_.tab == Tab::Logs)
-    selection_.close_dock();
+  if (selection_.stage.rows != std::exchange(had_rows_, selection_.stage.rows)) {
+    arrangement_ = selection_.guide.leads() ? Arrangement::Default : Arrangement::Chosen;
+    // The rows show all that the Logs tab would.
+    if (had_rows_ && selection_.tab == Tab::Logs) selection_.close_dock();
+  }
   selection_.narrow = ui.narrow();
   if ((!ui.narrow() || selection_.guide.is_answer()) && dock_tab(selection_.tab).side)
     selection_.tab = Tab::Logs;
@@ -115,6 +133,7 @@ void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
                    : 0;
   const Layout layout = compute_layout(window, selection_.dock.high, card, sight);
   selection_.dock.is_shown = layout.dock.h > 0;
+  fit_arrangement(shown, sight, layout);
   begin_pointing(shown, selection_, ui);
   draw_panels(panels, {shown, chrome_, selection_, commands_, ui, layout}, sight);
   end_pointing(shown, selection_, ui);

@@ -37,6 +37,8 @@ class ClusterScreen {
   CommandQueue& commands() { return commands_; }
   // For a screen whose inspector explains violations: they do not take the side panel by themselves.
   void keep_side_panel() { keeps_side_panel_ = true; }
+  // The ring or the rows are the user's choice, so the stage keeps them at any height.
+  void keep_arrangement() { arrangement_ = Arrangement::Chosen; }
   // The user knows the violations of the next frame, so they do not take the side panel.
   void mark_violations_seen() { was_broken_ = true; }
 
@@ -58,9 +60,12 @@ class ClusterScreen {
   base::Status act(const sim::Command& command);
 
  private:
+  enum class Arrangement : unsigned char { Default, RowsWhileLow, Chosen };
+
   RulesLooking rules_looking() const;
   Sight arrange(PanelSet& panels, const Frame& frame, const Ui& ui) const;
   void follow_violations(const Frame& frame);
+  void fit_arrangement(const Frame& frame, const Sight& sight, const Layout& layout);
 
   FrameSource* source_;
   Chrome& chrome_;
@@ -70,6 +75,7 @@ class ClusterScreen {
   CommandQueue commands_;
   std::optional<std::pair<std::uint64_t, std::int64_t>>
       frozen_at_;  // the event and time at which the user paused
+  Arrangement arrangement_ = Arrangement::Default;
   bool had_rows_ = false;
   bool was_broken_ = false;
   bool keeps_side_panel_ = false;

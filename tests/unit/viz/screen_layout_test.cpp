@@ -59,7 +59,7 @@ void open_address(Screen& screen, const std::string& address) {
   screen.draw(3);
 }
 
-// The card's and the transport's buttons that have the accent colour at both ends.
+// The buttons of the card, the transport and the views that have the accent colour at both ends.
 std::string blue_buttons(Screen& screen) {
   const auto is_blue_at = [&](const Rect& edge) {
     for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {
@@ -73,7 +73,7 @@ std::string blue_buttons(Screen& screen) {
   std::string names;
   for (const std::string& name : screen.regions()) {
     const Rect at = screen.region(name);
-    if ((name.starts_with("card.") || name.starts_with("transport.")) &&
+    if ((name.starts_with("card.") || name.starts_with("transport.") || name.starts_with("view.")) &&
         is_blue_at({at.x, at.y, 2, at.h}) && is_blue_at({at.right() - 2, at.y, 2, at.h}))
       names += name;
   }
@@ -265,6 +265,82 @@ TEST_SUITE("layout") {
     }
   }
 
+  TEST_CASE("free play has one blue button, with a card and without") {
+    Screen screen;
+    screen.app().welcome();
+    screen.draw(3);
+    screen.click("card.leave");
+    screen.app().seek(1'000'000);  // there is a leader to write to
+    screen.draw(3);
+    EXPECT(blue_buttons(screen) == "card.try.0");
+    open_paused(screen, "split_brain", 0);
+    EXPECT(blue_buttons(screen) == "transport.play");
+    screen.app().steer(cmd::ToMoment{Direction::Forward});
+    screen.draw(3);
+    EXPECT(blue_buttons(screen) == "card.next");
+  }
+
+  TEST_CASE("a stage that a dock has made low shows the rows, unless the user or a link has chosen") {
+    const auto stage_after = [](Screen& screen, const char* button) {
+      screen.click(button);
+      return screen.view("stage");
+    };
+    {
+      Screen screen({1366, 650});
+      open_paused(screen, "first_election", 900'000);
+      EXPECT(stage_after(screen, "tab.disk") == "rows");
+      EXPECT(screen.region("panel.dock").h >= 170);
+      EXPECT(stage_after(screen, "tab.logs") == "ring");
+      EXPECT(screen.view("dock_open") == "true");
+      EXPECT(stage_after(screen, "tab.disk") == "rows");
+      EXPECT(stage_after(screen, "tab.disk") == "ring");
+      screen.resize({1280, 800});
+      EXPECT(stage_after(screen, "tab.disk") == "ring");
+      screen.resize({1366, 650});
+      EXPECT(screen.view("stage") == "rows");
+      EXPECT(stage_after(screen, "stage.ring") == "ring");
+      EXPECT(stage_after(screen, "tab.disk") == "ring");
+      EXPECT(stage_after(screen, "tab.disk") == "ring");
+    }
+    Screen linked({1366, 650});
+    open_address(linked, "?scenario=first_election&paused&tab=disk&stage=ring");
+    EXPECT(linked.view("stage") == "ring");
+  }
+
+  TEST_CASE("a notice covers no log, in the ring and in the rows") {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}}) {
+      for (const std::string stage : {"ring", "rows"}) {
+        CAPTURE(size.x);
+        CAPTURE(stage);
+        Screen screen(size);
+        open_address(screen, "?scenario=split_brain&t=2800000&paused&nonstop&stage=" + stage);
+        screen.finish_gliding();
+        screen.app().say(
+            "Replayed from the start with 6 servers. Add server and Remove server change the running cluster.",
+            false);
+        screen.draw(2);
+        std::vector<std::string> cells = screen.regions();
+        std::erase_if(cells, [](const std::string& name) { return !name.starts_with("log."); });
+        REQUIRE(cells.size() >= 5);
+        for (const std::string& name : cells)
+          EXPECT_MESSAGE(!overlap(screen.region(name), screen.region("notice")), name);
+      }
+    }
+  }
+
+  TEST_CASE("the timeline does not round its end to a time before the clock") {
+    Screen screen;
+    open_paused(screen, "new_cluster", 710'000);
+    EXPECT(screen.words_in("panel.timeline").find("0.75 s") != std::string::npos);
+  }
+
+  TEST_CASE("a link to an unknown scenario points to the gallery, and lists no names") {
+    Screen screen;
+    const base::Status opened = screen.app().open_link("?scenario=nothing");
+    REQUIRE_FALSE(opened.ok());
+    EXPECT(opened.error().message == "unknown scenario \"nothing\"; the gallery lists all scenarios");
+  }
+
   TEST_CASE("an exercise has only the panels that its task needs") {
     Screen student;
     const auto parts = [&](const std::string& name) {
@@ -303,8 +379,7 @@ TEST_SUITE("layout") {
           EXPECT(reader.has("exercise.split_vote"));
           reader.key(ImGuiKey_Escape);
         }
-        if (size.x < kNarrowBelow && !reader.has("course")) reader.click("more");
-        reader.click(reader.has("course") ? "course" : "more.course");
+        reader.click("course");
         EXPECT(reader.has("course.contents"));
       }
     }

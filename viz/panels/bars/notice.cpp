@@ -1,10 +1,11 @@
-// The short notice at the lower edge of the stage.
+// The short notice: at the lower edge of the stage, unless it would cover something there.
 
 #include <algorithm>
-#include <cstdint>
+#include <initializer_list>
+#include <limits>
+#include <string>
 #include <string_view>
 
-#include "sim/world_config.h"
 #include "viz/drawing/text.h"
 #include "viz/panels/panels.h"
 
@@ -12,57 +13,86 @@ namespace raftarium::viz {
 namespace {
 
 constexpr Vec2 kNoticePadding{14, 7};
-constexpr float kNoticeGap = 8;  // px between the notice and what it avoids
 
-// A label or button of the stage that must stay visible, or null if the notice covers none.
-const Rect* covered_by_notice(const Ui& ui, const Rect& notice) {
-  for (const char* name : {"joint.label", "cut.label", "heal.0", "heal.1", "b.heal.0", "b.heal.1",
-                           "stage.add_server", "stage.remove_server"}) {
-    const Rect* region = ui.find_region(name);
-    if (region != nullptr && overlap(notice, region->inset(-6, -6))) return region;
-  }
-  return nullptr;
-}
+struct NoticeObstacle {
+  Rect area;
+  float cost;  // of covering a square pixel
+};
 
-// In square pixels.
-float covered_area_of_servers(const Ui& ui, const Rect& notice) {
-  float area = 0;
-  for (const char* prefix : {"member.", "b.member."}) {
-    for (std::uint64_t id = 1; id <= sim::kMaxMembers; ++id) {
-      const Rect* server = ui.find_region(prefix + digits(id));
-      if (server == nullptr) continue;
+Passing<NoticeObstacle> notice_obstacles(const Ui& ui) {
+  constexpr float kAboveLog = 36;  // px for the indexes and the role
+  Passing<NoticeObstacle> all;
+  Rect network;  // between the servers, where messages travel
+  for (const auto& [region, area] : ui.regions().sorted()) {
+    const std::string_view name = std::string_view(region).substr(region.starts_with("b.") ? 2 : 0);
+    const auto is_any = [&](std::initializer_list<std::string_view> prefixes) {
+      return std::any_of(prefixes.begin(), prefixes.end(), [&](auto one) { return name.starts_with(one); });
+    };
+    if (is_any({"joint.label", "cut.label", "heal.", "stage.", "offer.", "client"})) {
+      all.push_back({area.inset(-6, -6), 200});
+    } else if (is_any({"member."})) {
       // The region is only the middle of the server's shape, three fifths of its width.
-      const Rect covered = common(notice, server->inset(-server->w / 3, -server->h / 3));
-      if (!covered.empty()) area += covered.w * covered.h;
+      all.push_back({area.inset(-area.w / 2, -area.h / 2), 10});
+      network = bounds_of(network, area);
+    } else if (is_any({"log.", "snapshot.", "folded.", "values.", "disk.strip.", "callouts.", "harm.",
+                       "region.label"})) {
+      all.push_back({area.inset(-4, -4), 10});
+      if (is_any({"log."})) all.push_back({{area.x, area.y - kAboveLog, area.w, kAboveLog}, 1});
     }
   }
-  return area;
+  all.push_back({network, 0.5F});
+  return all;
 }
 
-// The box at the bottom of `room`, centred.
-Rect notice_box(const Pen& pen, std::string_view text, const Rect& room) {
-  const float width = std::min(text_width(pen, text) + 1, room.w - 2 * kNoticePadding.x);
-  const float height = wrapped_height(pen, width, text) + 2 * kNoticePadding.y + 1;
-  return {room.center().x - width / 2 - kNoticePadding.x, room.bottom() - height,
-          width + 2 * kNoticePadding.x, height};
+float cost_of_notice(const Passing<NoticeObstacle>& obstacles, const Rect& box) {
+  float cost = 0;
+  for (const NoticeObstacle& obstacle : obstacles) {
+    const Rect covered = common(box, obstacle.area);
+    if (!covered.empty()) cost += covered.w * covered.h * obstacle.cost;
+  }
+  return cost;
 }
 
-// In the middle, unless a button or a label is there. Then above or beside it, whichever hides less of the servers.
-Rect place_notice(const Ui& ui, const Pen& pen, std::string_view text, const Rect& room) {
-  constexpr float kMinWidth = 130;
-  Rect best = notice_box(pen, text, room);
-  const Rect* obstacle = covered_by_notice(ui, best);
-  if (obstacle == nullptr) return best;
-  while (const Rect* covered = covered_by_notice(ui, best)) best.y = covered->y - kNoticeGap - best.h;
-  const float right = obstacle->right() + kNoticeGap;
-  for (const Rect& side : {Rect{room.x, room.y, obstacle->x - kNoticeGap - room.x, room.h},
-                           Rect{right, room.y, room.right() - right, room.h}}) {
-    if (side.w < kMinWidth) continue;
-    const Rect box = notice_box(pen, text, side);
-    const bool fits = box.y >= room.y && covered_by_notice(ui, box) == nullptr;
-    if (fits && covered_area_of_servers(ui, box) < covered_area_of_servers(ui, best)) best = box;
+struct NoticePlace {
+  std::string text;
+  Rect room;
+  Rect box;
+  float cost = 0;
+};
+
+// The place that covers least. Of equal ones, it is the widest, the lowest, and the one in the middle.
+NoticePlace find_notice_place(const Passing<NoticeObstacle>& obstacles, const Pen& pen,
+                              const std::string& text, const Rect& room) {
+  constexpr float kStep = 10;
+  NoticePlace best{text, room, {}, std::numeric_limits<float>::max()};
+  for (const float limit : {room.w, 400.0F, 270.0F, 180.0F}) {
+    const float width = std::min(text_width(pen, text) + 1, std::min(limit, room.w) - 2 * kNoticePadding.x);
+    const Vec2 size = Vec2{width, wrapped_height(pen, width, text) + 1} + kNoticePadding * 2;
+    if (size.y > room.h && !best.box.empty()) break;
+    for (int step = 0; step <= std::max(0, static_cast<int>((room.h - size.y) / kStep)); ++step) {
+      for (const float across : {0.5F, 0.0F, 1.0F}) {
+        const Rect box{room.x + (room.w - size.x) * across,
+                       room.bottom() - size.y - kStep * static_cast<float>(step), size.x, size.y};
+        const float cost = cost_of_notice(obstacles, box);
+        if (cost >= best.cost) continue;
+        best.box = box;
+        best.cost = cost;
+        if (cost == 0) return best;
+      }
+    }
   }
   return best;
+}
+
+// A notice stays in its place while it is read, unless much more comes to lie under it.
+Rect place_notice(Ui& ui, const Pen& pen, const std::string& text, const Rect& room) {
+  constexpr float kToleratedCost = 4000;
+  const Passing<NoticeObstacle> obstacles = notice_obstacles(ui);
+  NoticePlace& place = ui.kept<NoticePlace>();
+  if (place.text != text || place.room != room ||
+      cost_of_notice(obstacles, place.box) > place.cost + kToleratedCost)
+    place = find_notice_place(obstacles, pen, text, room);
+  return place.box;
 }
 
 }  // namespace
@@ -71,11 +101,7 @@ void draw_notice(const Chrome& chrome, Ui& ui, const Rect& stage) {
   if (chrome.notice.empty() || chrome.notice == chrome.report) return;
   const Theme& theme = ui.theme();
   const Pen pen = ui.medium(type::kSmall, chrome.notice_is_bad ? theme.bad : theme.text);
-  Rect room{stage.x + 16, stage.y, stage.w - 32, stage.h - 10};
-  // On a narrow stage, stay above the hint at the lower edge.
-  if (const Rect* hint = ui.find_region("stage.hint"); hint != nullptr && hint->bottom() > room.bottom())
-    room.h = hint->y - 4 - room.y;
-  const Rect box = place_notice(ui, pen, chrome.notice, room);
+  const Rect box = place_notice(ui, pen, chrome.notice, stage.inset(16, 10));
   // Drawn in the foreground, because scrolling lists would cover it. A menu must not be covered, though.
   ImDrawList* const list = ui.popup_is_open() ? ui.list() : ImGui::GetForegroundDrawList();
   fill(list, box, ink(theme.raised), kCorner);

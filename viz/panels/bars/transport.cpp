@@ -24,17 +24,21 @@ void draw_speed_button(const Chrome& chrome, Selection& selection, Ui& ui, const
     ui.list()->AddCircleFilled({area.right() - 6, area.y + 6}, 3.5F, ink(ui.theme().accent), 16);
 }
 
+// Play is blue only if no card offers the next thing to do.
+bool offers_next_thing(const Card& card) {
+  if (card.shape != Card::Shape::Suggestions)
+    return !card.button.empty() || !card.measure.empty() || card.still;
+  return std::any_of(card.suggestions.begin(), card.suggestions.end(),
+                     [](const Card::Suggestion& one) { return !one.is_tried; });
+}
+
 }  // namespace
 
 void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selection, CommandSink& commands,
                     Ui& ui, const Rect& area) {
   const float height = ui.narrow() ? kTouchTarget : area.h >= 60 ? 34 : 30;
   Rect row = area.inset(0, (area.h - height) / 2);
-  // Play is blue unless a task's card offers the next thing to do.
-  const std::optional<Card>& card = chrome.card;
-  const bool is_led =
-      selection.guide.is_lesson() ||
-      (chrome.shows_exercise() && (!card->button.empty() || !card->measure.empty() || card->still));
+  const bool is_led = selection.guide.is_lesson() || (chrome.card && offers_next_thing(*chrome.card));
   // `tip` replaces the control's tooltip if it depends on the state.
   const auto press = [&](std::string_view name, Icon icon, std::string_view tip = {}) {
     const Control& control = control_named(name);

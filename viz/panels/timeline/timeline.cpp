@@ -64,7 +64,7 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const Rect lanes = below.cut_top(has_two ? kTwoLanes : std::min(kOneLane, room)).inset(margin - 2, 0);
 
   const Pen pen = ui.regular(type::kSmall, theme.muted);
-  const Words end_words = text::seconds(scale.end_us, 1) + " s";
+  const Words end_words = text::seconds(scale.end_us, scale.end_us % 100'000 == 0 ? 1 : 2) + " s";
   const Rect axis = below.h < 24 ? below.inset(0, 0.5F) : Rect{below.x, below.y + 4, below.w, 18};
   const float times_y = axis.center().y;
   const float end_x = lanes.right() - text_width(pen, end_words);
