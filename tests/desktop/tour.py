@@ -40,6 +40,7 @@ PICTURES = [
      ["reach 0.8", "click card.leave", "click card.try.0", "reach 1.35", "key space"], []),
     ("ask", "?answer=longest-log&without&step=5", 0.0, LINK_PREVIEW, [], []),
     ("stage", "split_brain", 2.809, WIDE, [], ["stage", "panel.caption"]),
+    ("torn_write", "?answer=wal&step=2", 0.0, WIDE, [], ["stage", "panel.caption"]),
     ("inspector", "split_brain", 3.2, WIDE, ["click tab.member"], ["tab.story", "panel.inspector"]),
     ("story", "leader_crash", 2.0, WIDE, [], ["tab.story", "panel.story"]),
     ("rules", "?answer=longest-log&step=4&code", 0.0, WIDE, ["click tab.rules"], ["tab.rules", "panel.rules"]),
@@ -74,8 +75,7 @@ ROUND = "?answer=invent-better-log&step=4", (1100, 690)
 ROUND_CLICKS = ["card.next", "card.choice.0", "card.next", "card.choice.1", "card.next", "card.next"]
 
 # Its second animation, as arguments of `film`.
-ANIMATION = ["?scenario=figure_7&stage=rows", "--from", "0.18s", "--to", "0.64s", "--speed", "0.05", "--rate", "10",
-             "--captions", "--size", "880x600", "--out", str(ROOT / "assets/docs/figure_7.gif")]
+ANIMATION = ["?answer=wal", "--rate", "10", "--size", "880x520", "--out", str(ROOT / "assets/docs/torn_write.gif")]
 
 
 def perform(desktop, act):

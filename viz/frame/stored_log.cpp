@@ -121,12 +121,15 @@ const lab::LogChange* loss_in_crash(const lab::History& history, const lab::Mark
 // Plays the crash again, to compare the disk before and after it.
 CrashOutcome outcome_of(const lab::Timeline& timeline, const lab::Mark& crash) {
   using State = StoredEntry::State;
-  const sim::World before = timeline.run_at(crash.event - 1).world();
+  lab::Run run = timeline.run_at(crash.event - 1);
+  sim::World before = run.world();
+  // A sync may end in a step without an event.
+  for (; run.world().moments() < crash.event; run.step(timeline.journal())) before = run.world();
   CrashOutcome outcome{crash.event, {}};
   if (!contains(before.members(), crash.node)) return outcome;
   const sim::Names& names = before.config().names;
   const StoredLog written = read_stored_log(*before.disk(crash.node), names);
-  const StoredLog left = read_stored_log(*timeline.run_at(crash.event).world().disk(crash.node), names);
+  const StoredLog left = read_stored_log(*run.world().disk(crash.node), names);
   const lab::LogChange* loss = loss_in_crash(timeline.history(), crash);
   outcome.has_torn_tail = left.has_torn_tail;
   for (StoredEntry one : written.entries) {

@@ -118,7 +118,10 @@ std::pair<raft::Index, raft::Index> wanted_indexes(const Stage& stage, const Mem
     last = std::max(last, mark.last);
     marked = std::max(marked, mark.last);
   }
-  if (stage.kept.plate.disk > 0) last = std::max(last, last_on_disk(member));
+  if (stage.kept.plate.disk > 0 && last_on_disk(member) > last) {
+    first = member.status.last_index + 1;
+    last = last_on_disk(member);
+  }
   const std::span<const EntryView> lost = shown_losses(stage, member);
   if (lost.empty()) return {first, last};
   // Harm lasts, so it must not keep the end of a growing log out of view.

@@ -107,9 +107,14 @@ TEST_SUITE("disks on the stage") {
       const storage::Recovered left = recovered_from(screen.disk(id).without_faults());
       EXPECT(screen.frame().members[id - 1].status.last_index == left.replay.last_index());
       EXPECT(screen.drawn_records(id).size() >= written);
-      EXPECT(screen.says(base::text("disk.strip.", id),
-                         base::text("term ", left.replay.hard_state().term, ", voted for S1")));
-      for (const auto& [index, state] : screen.drawn_records(id)) {
+      // A long note takes their place.
+      if (const std::string strip = base::text("disk.strip.", id); screen.says(strip, "vote")) {
+        EXPECT(screen.says(strip, base::text("term ", left.replay.hard_state().term, ", vote")));
+        ++seen["vote"];
+      }
+      for (const auto& record : screen.drawn_records(id)) {
+        const std::uint64_t index = record.first;
+        const std::string& state = record.second;
         CAPTURE(index);
         ++seen[state];
         EXPECT((state == "synced" || state == "kept") == (index <= left.replay.last_index().value()));
@@ -118,7 +123,7 @@ TEST_SUITE("disks on the stage") {
         if (state == "lost") EXPECT_FALSE(has_run_of(static_cast<char>('a' + index - 1), screen.disk(id)));
       }
     }
-    for (const char* state : {"kept", "torn", "lost"}) EXPECT_MESSAGE(seen[state] > 0, state);
+    for (const char* state : {"kept", "torn", "lost", "vote"}) EXPECT_MESSAGE(seen[state] > 0, state);
   }
 
   TEST_CASE(
@@ -133,7 +138,7 @@ TEST_SUITE("disks on the stage") {
         screen.go_to(1040);
         EXPECT(screen.drawn_records(3).at(3) == "unsynced");
         EXPECT(screen.says("disk.strip.3", "syncing"));
-        screen.go_to(1060);
+        screen.go_to(1070);
         EXPECT(screen.drawn_records(3).at(3) == "torn");
         EXPECT(screen.says("stage", "memory is empty"));
         EXPECT_FALSE(screen.has("log.3.2"));
@@ -154,7 +159,7 @@ TEST_SUITE("disks on the stage") {
     DiskScreen screen(kThree, kTear, false);
     screen.app().workbench().selection().select(raft::NodeId(3));
     screen.app().workbench().selection().open(Tab::Disk);
-    screen.go_to(1060);
+    screen.go_to(1070);
     EXPECT(screen.says("disk.summary", "x=8 is torn"));
     EXPECT(screen.read(Area::Inspector).find("x=8 is torn") != std::string::npos);
   }
@@ -209,7 +214,7 @@ TEST_SUITE("disks on the stage") {
            ++step)
         screen.click("transport.step");
       screen.draw(6, Screen::kLongPictureS);
-      EXPECT(screen.says("stage.leading", "snapshot: x=6"));
+      EXPECT(screen.says("stage.leading", "snapshot: k0=5  x=6"));
       screen.go_to(3000);
       EXPECT(screen.says("snapshot.3", "x=6"));
     }

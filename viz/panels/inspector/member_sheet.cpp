@@ -281,8 +281,9 @@ void draw_conditions(const Frame& frame, const MemberView& member, ValueLinks& l
               Rect{sheet.area.x, top, sheet.area.w, sheet.y - top}.inset(-6, 0), 4);
   }
   // The disk has a tab of its own.
-  const bool disk_is_well =
-      member.disk == sim::DiskSettings{} && member.sync_ends_us == 0 && member.next_faults.empty();
+  const bool disk_is_well = member.disk == sim::DiskSettings{} && member.sync_ends_us == 0 &&
+                            member.next_faults.empty() &&
+                            (member.process != Process::Crashed || outcome_in_words(member).empty());
   if (!disk_is_well) sheet.pair("Disk", disk_words(member), theme.warning);
   if (member.drift_ppm != 0) sheet.pair("Clock", clock_words(member), theme.warning);
   if (const Words pace = process_words(member); !pace.empty()) sheet.pair("Process", pace, theme.warning);
