@@ -1,4 +1,4 @@
-// The buttons along the top of the stage: ring or rows, the disks, adding and removing a server, and the home of the clients.
+// The buttons along the top of the stage: ring or rows, the disks, adding and removing a server, and the clients.
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 namespace raftarium::sim {
 
 // Puts the log of `written` on `disk`, up to the middle of its last record of entries. Does nothing if that record is
-// on `disk` already. REQUIRES: `written` is a copy of `disk` without faults, from just before it lost all unsynced data.
+// on `disk` already. REQUIRES: `written` is a copy of `disk` without faults, from just before it lost its power.
 void keep_half_of_last_entries(storage::MemoryDisk& written, storage::MemoryDisk& disk);
 
 }  // namespace raftarium::sim
