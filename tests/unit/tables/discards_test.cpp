@@ -162,7 +162,7 @@ TEST_CASE("a remark that is not known to be harmless is refused, and is ignored 
   for (const std::string remark :
        {"(idx 3: term 3)", "(entry 3 has term 3)", "<- also has an entry from term 3", "[no-op]", "two",
         "②", "(10 more entries)", "(x3)", "(X)", "(2 uncommitted)", "(+2 more)", "(disk wiped)",
-        "(abgestürzt)", "(leader, one more)", "extra=3"}) {
+        "(abgestürzt)", "(leader, one more)", "extra=3", "(status: x3)", "(state 3x)", "(role: +2)"}) {
     const std::string said = table_or_error("S1: 1 1 2\nS2: 1 1 " + remark + "\nS3: 1");
     INFO(remark, ": ", said);
     EXPECT(said.starts_with("line 2: cannot ignore"));
@@ -173,11 +173,44 @@ TEST_CASE("a remark that is not known to be harmless is refused, and is ignored 
 }
 
 TEST_CASE("a row for several servers is refused, unless they are numbered") {
-  for (const std::string name : {"Two followers", "Followers", "Others", "Nodes A and B", "A and B"})
+  for (const std::string name :
+       {"Two followers", "Followers", "Others", "Nodes A and B", "A and B", "A/B", "A-C", "A to C",
+        "Node A-C", "1-3", "F1-3", "etcd-0..2", "node-a-node-c", "Follower x2", "each follower"})
     EXPECT_MESSAGE(
         table_or_error("Leader: 1 1 2\n" + name + ": 1 1").find("S2-S3: 1 1") != std::string::npos, name);
   EXPECT(table_or_error("Leader: 1 1 2\nS2-S3: 1 1") == "Leader: 1 1 2; S2: 1 1; S3: 1 1");
   EXPECT(table_or_error("one: 1 1; others: 1") == "one: 1 1; others: 1");  // as in a link
+}
+
+TEST_CASE("names with a hyphen are single servers") {
+  for (const std::string table :
+       {"etcd-0: 1 1; etcd-1: 1", "node-a: 1 1; node-b: 1", "dc1-2: 1 1; dc2-3: 1",
+        "us-east-1a: 1 1; us-east-1b: 1", "ip-10-0-0-1: 1 1; ip-10-0-0-2: 1"})
+    EXPECT(table_or_error(table) == table);
+}
+
+TEST_CASE("an ignored column has only values, harmless remarks and comments") {
+  const std::vector<std::pair<std::string, std::string>> tables = {
+      {"server,log,notes\nS1,1 1 2,\nS2,1 1,", "\nS3,1,"},
+      {"server,1,2,3,notes\nS1,1,1,2,\nS2,1,1,,", "\nS3,1,,,"},
+      {"index,S1,S2,S3,notes\n1,1,1,1,\n2,1,1,,", "\n3,2,,,"},
+      {"index,S1,S2,S3\n1,1,1,1\n2,1,1,\n3,2,,\nnotes,,", ","}};
+  for (const auto& [before, after] : tables) {
+    INFO(before);
+    for (const char* cell : {"x3", "one more", "has a no-op too", "led in 2"})
+      EXPECT_MESSAGE(
+          table_or_error(base::text(before, cell, after)).find("cannot ignore") != std::string::npos, cell);
+    for (const char* cell : {"stale", "# one more"})
+      EXPECT(table_or_error(base::text(before, cell, after)) == "1 1 2; 1 1; 1");
+  }
+}
+
+TEST_CASE("a number that may stand for further entries or servers is refused") {
+  for (const char* text :
+       {"S1: 1 1 2\nS2: 1 1 (lastIndex=4)", "server,log,length\nS1,1 1 2,7\nS2,1 1,6",
+        "server,log,extra\nS1,1 1 2,\nS2,1 1,3", "server,log,count\nleader,1 1 2,1\nfollower,1 1,4"})
+    EXPECT_MESSAGE(table_or_error(text).find("cannot ignore") != std::string::npos, text);
+  EXPECT(table_or_error("S1: 1 1 2 (lastIndex=3)\nS2: 1 1 (lastIndex=2)") == "1 1 2; 1 1");
 }
 
 TEST_CASE("a line that reports a crash is refused, unless the server's row has it too") {

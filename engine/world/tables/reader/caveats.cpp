@@ -88,10 +88,31 @@ base::Status check_crash(Sheet& sheet, std::size_t at, const std::vector<ServerR
   return {};
 }
 
+// Whether the name is a list or a range of names: "A/B", "A-C", "etcd-0..2". So is "n1-3", unless all names are built
+// like it.
+bool joins_names(const std::string& name, const std::vector<ServerRow>& servers) {
+  if (has_any(name, "/") || name.find("..") != std::string::npos) return true;
+  const auto series_of = [](const std::string& part) { return label_of(Tokens(part + ':'), {}).series; };
+  for (std::size_t at = name.find_first_of("-_", 1); at < name.size();
+       at = name.find_first_of("-_", at + 1)) {
+    const std::string first = series_of(name.substr(0, at));
+    const std::string last = series_of(name.substr(at + 1));
+    const auto is_unlike = [&](const ServerRow& other) {
+      return other.parsed.label.series == first || !has_any(other.parsed.label.name, "-_");
+    };
+    if (!first.empty() &&
+        (last == first || (last.size() == 1 && first.ends_with(last) &&
+                           (last != "1" || std::any_of(servers.begin(), servers.end(), is_unlike)))))
+      return true;
+  }
+  return false;
+}
+
 // "Two followers", "Others", "A and B"; not "followers (a)", where the plural heads several rows.
 bool names_several(const Sheet& sheet, const ServerRow& server) {
   const Label& label = server.parsed.label;
   if (label.name.size() == 1) return false;
+  if (label.has_role && label.series == "x1") return true;  // "Follower x2"
   const Tokens words(sheet.rows[server.row].cells[0]);
   for (std::size_t at = 0; at < label.tokens; ++at) {
     const Token& word = words[at];
@@ -99,7 +120,7 @@ bool names_several(const Sheet& sheet, const ServerRow& server) {
     // Links have their table on one line, and may have any name.
     if (!word.is_word() || (sheet.is_one_line && word.text == label.name)) continue;
     if (is_among(
-            " followers candidates servers nodes peers replicas members others rest both all everyone and ",
+            " followers candidates servers nodes peers replicas members others rest both all each every everyone and or to through ",
             word.text))
       return true;
   }
@@ -131,7 +152,7 @@ base::Status check_caveats(Sheet& sheet, const Header& header, const std::vector
       // Links have their table on one line, and may have any name.
       if (!sheet.is_one_line && tells_non_voter(server->parsed.label.name))
         return sheet.error(at, expected(kOnlyVoters, server->parsed.label.name));
-      if (names_several(sheet, *server))
+      if (names_several(sheet, *server) || joins_names(server->parsed.label.name, servers))
         return sheet.error(
             at,
             "expected the name of one server. Give each its own row, or number them, such as \"S2-S3: 1 1\"");

@@ -311,6 +311,10 @@ constexpr std::string_view kHarmlessWords =
     " back isolated disconnected unreachable slow stale outdated date up-to-date behind lagging missing short ok"
     " conflict conflicts conflicting diverged divergent uncommitted ";
 
+// The value of these is a name or has a unit, so it may be any one word.
+constexpr std::string_view kNamedValues =
+    " vote voted leader id addr address host ip url zone region rack version time timer timeout ";
+
 // Whether each row has a field with this key, which makes it a column: "ci=2".
 bool is_column(const std::string& key, const std::vector<ServerRow>& servers) {
   const auto is_field = [&](const Remark& remark) {
@@ -322,11 +326,33 @@ bool is_column(const std::string& key, const std::vector<ServerRow>& servers) {
          });
 }
 
-// The token after "commit 2", "votedFor=S1" or "nextIndex=[4 3]". `key` is the first token.
-std::size_t end_of_value(const Tokens& tokens, std::size_t key) {
-  if (tokens[key + 1].is_mark() && !tokens[key + 2].is_number()) return key + 3;
+// Whether the text is only data for this key: numbers, servers, or signs for "none". Other words are free text.
+bool is_value(const std::string& key, std::string text, const std::vector<ServerRow>& servers) {
+  if (mentions(key, kNamedValues) && !has_any(text, " ")) return true;
+  std::replace_if(
+      text.begin(), text.end(),
+      [](char c) {
+        return has_any("()[]{}:=;/", {&c, 1});
+      },
+      ' ');
+  const Tokens tokens(text);
+  return std::all_of(tokens.begin(), tokens.end(), [&](const Token& token) {
+    const std::string name = label_of(Tokens(token.text), {}).name;
+    const auto is_named = [&](const ServerRow& server) { return server.parsed.label.name == name; };
+    return token.is_number() || means(token.text, {Meaning::Gap, Meaning::Empty, Meaning::Server}) ||
+           is_among(" -1 ? n a yes no true false self ms statefollower statecandidate stateleader ",
+                    token.text) ||
+           (!name.empty() && std::any_of(servers.begin(), servers.end(), is_named));
+  });
+}
+
+// The token after "commit 2", "votedFor=S1" or "nextIndex=[4 3]". `key` is the first token. Free text is no value.
+std::size_t end_of_value(const Tokens& tokens, std::size_t key, const std::vector<ServerRow>& servers) {
+  if (tokens[key + 1].is_mark() && !tokens[key + 2].is_number())
+    return key + (is_value(tokens[key].text, tokens[key + 2].text, servers) ? 3 : 2);
   std::size_t at = key + (tokens[key + 1].is_mark() ? 2 : 1);
-  while (is_like_entry(tokens[at])) {
+  while (is_like_entry(tokens[at]) && (consists_of(tokens[at].text, "0123456789.-") ||
+                                       is_value(tokens[key].text, tokens[at].text, servers))) {
     ++at;
     if (!names_progress(tokens[key].text)) break;
   }
@@ -350,7 +376,7 @@ bool is_harmless(std::string remark, const std::vector<ServerRow>& servers) {
     if (token.meaning == Meaning::Variable || is_among(" index indexes indices idx timeout ", token.text) ||
         (has_role && token.meaning == Meaning::Term && tokens[at - 1].meaning == Meaning::Filler) ||
         (tokens[at + 1].is_mark() && is_column(token.text, servers))) {
-      at = end_of_value(tokens, at);
+      at = end_of_value(tokens, at, servers);
     } else if (means(token.text, {Meaning::Role, Meaning::Crashed}) ||
                is_among(kHarmlessWords, token.text) ||
                (counts_missing && (token.is_number() || is_among(" entry entries ", token.text))) ||
@@ -361,6 +387,28 @@ bool is_harmless(std::string remark, const std::vector<ServerRow>& servers) {
     }
   }
   return true;
+}
+
+// A cell is a remark, unless it is a value. A value needs a known heading, or a column that has one in most rows.
+bool is_harmless(const IgnoredCell& cell, const Sheet& sheet, const std::vector<ServerRow>& servers) {
+  if (cell.text.starts_with("# ") || is_harmless(cell.text, servers)) return true;
+  // A dropped row, or a sentence that its commas have cut into cells.
+  const auto is_no_row = [&](const Discard& whole) {
+    return whole.line == cell.line &&
+           (whole.place == Place::Explained || (whole.place == Place::Line && has_any(whole.text, ".?:")));
+  };
+  const auto is_filled = [&](const IgnoredCell& one) {
+    return one.heading == cell.heading && !one.text.empty();
+  };
+  const bool is_usual =
+      2 * std::count_if(sheet.ignored_cells.begin(), sheet.ignored_cells.end(), is_filled) >
+      std::ssize(servers);
+  const bool is_explained = meaning_of(cell.heading) == Meaning::Variable ||
+                            mentions(cell.heading, kListWords) || mentions(cell.heading, kNamedValues) ||
+                            !has_any(cell.text, kDigits) ||
+                            (is_usual && !mentions(cell.heading, " count times "));
+  return (is_explained && is_value(cell.heading, cell.text, servers)) ||
+         std::any_of(sheet.discards.begin(), sheet.discards.end(), is_no_row);
 }
 
 // The first remark of the row that is neither harmless nor in its comment.
@@ -383,6 +431,29 @@ std::optional<std::string> doubtful_remark(const TextRow& row, const ParsedRow& 
       return remark.text;
   }
   return std::nullopt;
+}
+
+// Whether a remark or a cell gives a length beyond the end of the log in its line: "1 1 (lastIndex=4)".
+bool counts_more_entries(const Discard& discard, const Sheet& sheet,
+                         const std::vector<ServerRow>& servers) {
+  std::string text = lower_case(discard.text);
+  std::erase_if(text, [](char c) { return has_any(" _:=", {&c, 1}); });
+  std::optional<std::uint64_t> length;
+  for (const std::string_view key : {"lastindex", "lastlogindex", "length", "len", "logsize"}) {
+    const std::size_t at = text.find(key);
+    if (at == std::string::npos || length) continue;
+    const std::string rest = text.substr(at + key.size());
+    length = number_in(rest.substr(0, rest.find_first_not_of(kDigits)));
+  }
+  const auto is_there = [&](const ServerRow& server) {
+    return sheet.rows[server.row].line == discard.line;
+  };
+  const auto has_them = [&](const ServerRow& server) {
+    return is_there(server) && (server.parsed.unknown || server.parsed.entries.size() >= length);
+  };
+  return length && discard.place == Place::Remark &&
+         std::any_of(servers.begin(), servers.end(), is_there) &&
+         std::none_of(servers.begin(), servers.end(), has_them);
 }
 
 const char* advice_for(Place place) {
@@ -408,7 +479,7 @@ base::Error refusal(std::size_t line, const std::string& text, const char* advic
 base::Status check_discards(const Sheet& sheet, const std::vector<ServerRow>& servers) {
   const DiscardChecker checker(sheet, servers);
   for (const Discard& discard : sheet.discards) {
-    if (checker.could_be_log(discard))
+    if (checker.could_be_log(discard) || counts_more_entries(discard, sheet, servers))
       return refusal(discard.line, discard.text, advice_for(discard.place));
   }
   for (const auto& [row, parsed] : servers) {
@@ -416,6 +487,11 @@ base::Status check_discards(const Sheet& sheet, const std::vector<ServerRow>& se
       return refusal(
           sheet.rows[row].line, *remark,
           "Write a term for each entry, and any remark after the log and a #, such as \"S1: 1 1 2 # remark\"");
+  }
+  for (const IgnoredCell& cell : sheet.ignored_cells) {
+    if (!is_harmless(cell, sheet, servers))
+      return refusal(cell.line, cell.text,
+                     "Write a term for each entry. Remove this text, or begin its cell with \"# \"");
   }
   return {};
 }

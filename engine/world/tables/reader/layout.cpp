@@ -258,7 +258,16 @@ base::Result<bool> transpose(Sheet& sheet, std::size_t header) {
                                                                   : "");
     if (at + notes < headings.size()) continue;
     sheet.ignore(top.line, joined(column.cells, " "), kOtherColumn, Discard::Place::Remark);
+    for (std::size_t row = 1; row < column.cells.size(); ++row)
+      sheet.ignored_cells.push_back({sheet.rows[header + row].line, headings[at], column.cells[row]});
     columns.pop_back();
+  }
+  // The table may go on with rows of notes.
+  for (std::size_t at = header + 1 + body.size() + blanks.size(); at < sheet.rows.size(); ++at) {
+    const TextRow& row = sheet.rows[at];
+    if (!has_indexes || row.separator != top.separator || row.cells.size() > headings.size()) break;
+    for (std::size_t column = 1; column < row.cells.size(); ++column)
+      sheet.ignored_cells.push_back({row.line, row.cells[0], row.cells[column]});
   }
   sheet.assume("Each column is a server, and each line an index.");
   for (const std::size_t line : blanks) sheet.ignore(line, "", "an empty row");

@@ -362,9 +362,10 @@ void Sheet::ignore_column(std::size_t first, std::size_t column, const std::stri
   ignore(rows[first - 1].line, heading.empty() ? base::text("column ", column + 1) : heading, why,
          Discard::Place::Header);
   for (std::size_t at = first; at < rows.size(); ++at) {
-    if (column < rows[at].cells.size() && rows[at].cells[column] != heading)
-      discards.push_back(
-          {rows[at].line, joined({heading, rows[at].cells[column]}, " "), Discard::Place::Remark});
+    if (column >= rows[at].cells.size() || rows[at].cells[column] == heading) continue;
+    const std::string& cell = rows[at].cells[column];
+    discards.push_back({rows[at].line, joined({heading, cell}, " "), Discard::Place::Remark});
+    ignored_cells.push_back({rows[at].line, heading, cell});
   }
 }
 

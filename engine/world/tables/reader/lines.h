@@ -47,6 +47,13 @@ struct Discard {
   Place place = Place::Line;
 };
 
+// A cell of a column that is not part of the table, for check_discards().
+struct IgnoredCell {
+  std::size_t line = 0;
+  std::string heading{};
+  std::string text{};
+};
+
 // The rows, and what the stages have to report about them.
 struct Sheet {
   std::vector<TextRow> rows{};
@@ -55,6 +62,7 @@ struct Sheet {
   std::string log_heading{};                  // of the columns with the logs, or else their title
   std::vector<DroppedSign> signs{};           // for report_signs()
   std::vector<Discard> discards{};
+  std::vector<IgnoredCell> ignored_cells{};
   Reading report{};
 
   // Discards the text, and reports it.
