@@ -38,7 +38,7 @@ CASES = [
     Case("one_link", r"a and b.*reach each other", says=("Pre-?Vote",), trouble=True, leaders=("a", "a")),
     Case("vault_returner", r"kv-2.*kv-0", says=("restart|started again", "Pre-?Vote", r"1\.18"), never=("guess",),
          trouble=True),
-    Case("two_machines_gone", says=("cut off",), never=("healthy leader",), trouble=True),
+    Case("two_machines_gone", says=("this log cannot tell",), never=("healthy leader", "cut off"), trouble=True),
     Case("prevote_livelock", "pre-?vote", says=("8334", r"3\.0"), trouble=True),
     # One line tells.
     Case("cluster_id.log", r"aa11.*cluster", says=("7777", "5555"), never=("guess", r"\n2\. "), trouble=True),

@@ -51,6 +51,11 @@ def test_answer(call, case):
         assert outline(told) == outline(call.json(["logs", "--json", INPUTS / case.like]))
 
 
+def test_a_reproduction_states_what_it_assumes(call):
+    said = call(["logs", "--reproduce", "incident.json", INPUTS / "two_machines_gone"]).stdout
+    assert has(r"not\s+give\s+the\s+cluster's\s+size", said) and has(r"not\s+show\s+which\s+side", said)
+
+
 @pytest.mark.parametrize("name, words, actions, deposes", REPRODUCED, ids=[row[0] for row in REPRODUCED])
 def test_reproduction(call, name, words, actions, deposes):
     said = call(["logs", "--reproduce", "incident.json", INPUTS / name]).stdout

@@ -1,5 +1,5 @@
-"""Checks two promises of `logs` on random subsets of stored logs: no warning or error is left out of the report, and
-the cluster's size is either right or a lower bound.
+"""Checks the promises of `logs` on random subsets of stored logs: no warning or error is left out of the report, the
+cluster's size is either right or a lower bound, and neither a lower bound nor a single log proves too much.
 
 The logs are those in inputs/, and the runs in the folder that RAFTARIUM_CLUSTER_LOGS names. Seeds are fixed.
 """
@@ -24,6 +24,8 @@ for truth in sorted(pathlib.Path(CLUSTERS).glob("*/truth.txt")) if CLUSTERS else
 
 # The level warning or worse, as etcd, hclog and TiKV write it.
 WARNING = re.compile(r'"level":"(warn|error|fatal|panic)"| [WEC] \| |\[(WARN|ERR|ERROR|FATAL)\]')
+MAJORITY_COUNTED = r"majority of the \d+ voters|went down at the same time|no majority is left"
+SIDE_BLAMED = r"cut off from|Both sides kept running"
 
 
 def subset_of(folder, seed):
@@ -70,6 +72,9 @@ def test_subsets(call, long, folder):
         assert not lines_left_out(files, call.json(["logs", "--json", *paths])), f"seed {seed}"
         if size := re.search(r"^(at least )?(\d+) members?\b", told.stdout, re.MULTILINE):
             assert int(size[2]) in (range(max(SIZES[folder]) + 1) if size[1] else SIZES[folder]), f"seed {seed}"
+        flowing = re.sub(r"\n +", " ", told.stdout)
+        assert not (size and size[1] and re.search(MAJORITY_COUNTED, flowing)), f"seed {seed}"
+        assert not (len(files) == 1 and re.search(SIDE_BLAMED, flowing)), f"seed {seed}"
 
 
 @pytest.mark.parametrize("folder", [one for one in SIZES if (one / "truth.txt").exists() and len(SIZES[one]) == 1],

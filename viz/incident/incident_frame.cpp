@@ -229,6 +229,7 @@ class IncidentFrameBuilder {
     const char* is = outage.members.size() == 1 ? " is " : " are ";
     return outage.kind == logs::Outage::Kind::Link      ? who + " cannot reach each other"
            : outage.kind == logs::Outage::Kind::Unknown ? who + is + "unreachable"
+           : logs::is_only_witness(history_, outage)    ? who + " cannot reach the others"
                                                         : who + is + "cut off";
   }
 

@@ -530,6 +530,41 @@ TEST_CASE("a dead leader that others still miss is said to be down at the end") 
   EXPECT(!logs::contains(first_finding(sample).what, "still down"));
 }
 
+TEST_CASE("the log of one side does not tell which side is cut off") {
+  for (const char* peers : {"bc", "bcd"}) {
+    std::vector<std::string> sample = {"0 a leader term=2", "1 a peer_up peer=e", "12 a no_quorum"};
+    for (const char peer : std::string(peers))
+      sample.push_back(base::text("15 a peer_down reason=timeout peer=", peer));
+    sample.emplace_back("30 a peer_up peer=b");
+    const logs::Account account = account_of_sample(sample);
+    std::string told = account.diagnosis.summary;
+    for (const logs::Finding& finding : account.diagnosis.findings) told += finding.what + finding.why;
+    for (const logs::Sentence& sentence : account.story) told += sentence.what;
+    CAPTURE(told);
+    EXPECT(!logs::contains(told, "cut off"));
+    EXPECT(!logs::contains(told, "not cover"));
+  }
+}
+
+TEST_CASE("the members that the logs name are not counted as all voters") {
+  const logs::Finding together =
+      first_finding({"0 a leader term=1", "0.1 b follows peer=a term=1", "30 a started term=1",
+                     "30 b started term=1", "32 b leader term=2"});
+  EXPECT(together.cause != "no_majority");
+  const logs::Finding down =
+      first_finding({"0 a leader term=1", "0.1 a configuration voters=a,b", "20 b failed reason=panic",
+                     "22 a no_quorum", "30 a candidate term=2"});
+  EXPECT(!logs::contains(down.what, "of the 2 voters"));
+}
+
+TEST_CASE("a leader from before the logs ends when the next one begins with their first line") {
+  const logs::Account account = account_of_sample({"5 a lost_leader peer=e", "11 b lost_leader peer=c"});
+  REQUIRE(account.chronicle.leader_terms.size() == 2);
+  for (const logs::LeaderTerm& leader_term : account.chronicle.leader_terms) {
+    if (leader_term.before) EXPECT(leader_term.until_us == leader_term.from_us);
+  }
+}
+
 TEST_CASE("other logs are asked for only if they are missing") {
   const std::vector<std::string> fall = {"20 b timed_out", "20.1 a higher_term peer=b term=1 other_term=2",
                                          "20.2 b leader term=2"};

@@ -203,9 +203,11 @@ class Storyteller {
                                 {"connected", connected},
                                 {"timed", history_.collection().has_times},
                                 {"only_witness", is_only_witness(history_, outage)}};
-    if (about) say(name_of(outage.kind), fact_of(outage), outage.first_sign(), about, told);
+    const Fact whole = fact_of(outage);
+    const Fact fact = ask({history_, chronicle_, whole, nullptr, &outage}, "only_witness").value_or(whole);
+    if (about) say(name_of(outage.kind), fact, outage.first_sign(), about, told);
     if (!about) tell_end(outage);
-    const Fact back{.members = outage.members, .from_us = outage.until_us, .detail = length_of(outage)};
+    const Fact back{.members = fact.members, .from_us = outage.until_us, .detail = length_of(outage)};
     if (outage.came_back) say(base::text(name_of(outage.kind), "_over"), back, nullptr, about, told);
   }
 

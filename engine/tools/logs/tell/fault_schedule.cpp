@@ -147,7 +147,7 @@ class ScheduleBuilder {
     cluster.ordered_links = true;
     cluster.members = history_.members().size();
     // A fragment that names two members most likely misses the third, without which no election could be won.
-    if (cluster.members == 2 && account_.chronicle.voters.empty()) cluster.members = 3;
+    if (cluster.members == 2 && !account_.chronicle.size.is_exact) cluster.members = 3;
     TimeUs heartbeat_us = 0;
     cluster.pre_vote = any_of(history_.events(), Like{Kind::PreCandidate});
     for (const Process& process : history_.processes()) {
@@ -344,9 +344,11 @@ class ScheduleBuilder {
     schedule_.faults = faults_in_words(true);
     scenario.name = "incident";
     scenario.title = "An incident, reproduced";
-    scenario.description =
-        "Made from the logs of a real cluster, with its size, settings and faults. Long silences are shortened, and "
-        "timers are set so that the same members win the elections.";
+    scenario.description = base::text(
+        "Made from the logs of a real cluster, with its ", account_.chronicle.size.is_exact ? "size, " : "",
+        "settings and faults. Long silences are shortened, and timers are set so that the same members win the "
+        "elections.",
+        account_.chronicle.size.is_exact ? "" : " The logs do not give the cluster's size.");
     if (!faults_.empty()) scenario.description += " Faults: " + faults_in_words(false) + '.';
   }
 

@@ -291,6 +291,17 @@ std::vector<std::string> in_words(const Account& account, const Reproduction& ma
                     names(account.history, made.unexplained) + '.');
   }
   if (made.mended) lines.push_back("With " + made.remedy + ", " + course(made.mended_course) + ".");
+  const auto is_guessed = [&](const Outage& outage) {
+    return outage.kind == Outage::Kind::Unknown || is_only_witness(account.history, outage);
+  };
+  if (!made.faults.empty() && any_of(account.chronicle.outages, is_guessed))
+    lines.emplace_back(
+        "The logs do not show which side failed, or how. The scenario assumes a broken network.");
+  if (!account.chronicle.size.is_exact) {
+    lines.push_back(base::text("The logs do not give the cluster's size. The scenario assumes ",
+                               made.scenario.cluster.members,
+                               "; with another size, it may play differently."));
+  }
   std::string servers;
   for (std::uint32_t i = 0; i < made.scenario.cluster.members; ++i)
     servers += (i == 0 ? "" : ", ") + sim::name(node_of(i)) + " is " + who(i);

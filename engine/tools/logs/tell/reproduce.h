@@ -1,6 +1,6 @@
 #pragma once
-// Reproduce: turns an incident into a scenario for the laboratory. It has the same number of members, settings and
-// faults. The same members become leader in the same order, and fall for the same reasons. The scenario contains
+// Reproduce: turns an incident into a scenario for the laboratory. It has the members, settings and faults that the
+// logs show. The same members become leader in the same order, and fall for the same reasons. The scenario contains
 // nothing else from the logs, in particular no names and addresses.
 
 #include <optional>
@@ -35,8 +35,8 @@ base::Result<Reproduction> reproduce(const Account& account);
 MemberList course_of(const Account& account);
 MemberList course_of(const lab::Scenario& scenario);
 
-// Describes the result, one sentence per line: the leaders, the faults, the effect of the remedy, and which server
-// is which member.
+// Describes the result, one sentence per line: the leaders, the faults, the effect of the remedy, what had to be
+// assumed, and which server is which member.
 std::vector<std::string> in_words(const Account& account, const Reproduction& made);
 
 }  // namespace raftarium::logs

@@ -307,6 +307,15 @@ Membership membership_before(const Chronicle& chronicle, MemberId member, TimeUs
   return now;
 }
 
+std::size_t voters_at(const History& history, const Chronicle& chronicle, TimeUs time_us) {
+  if (!chronicle.size.is_exact) return 0;
+  return count_of(history.everyone(), [&](MemberId member) {
+    const bool changes = any_of(chronicle.changes, [&](const Change& one) { return one.member == member; });
+    return changes ? membership_before(chronicle, member, time_us).as == Membership::As::Voter
+                   : is_in(chronicle.voters, member);
+  });
+}
+
 const Outage* outage_of(const Chronicle& chronicle, MemberId member, TimeUs time_us) {
   const Outage* last = nullptr;
   for (const Outage& outage : chronicle.outages_in(time_us - kBecauseUs, time_us)) {

@@ -55,7 +55,7 @@ struct Outage {
     StoodStill,  // the process did nothing for a while, and then continued
     CutOff,      // it was running but could not reach the others
     Link,        // a pair or several members could not reach each other, though others reached both
-    Unknown,     // unreachable, and its own log does not cover the time
+    Unknown,     // unreachable, and no log shows whether it was running
   };
   Kind kind = Kind::CutOff;
   MemberList members = {};  // for Link, the pair with the longest outage
@@ -79,6 +79,8 @@ struct Outage {
 const char* name_of(Outage::Kind kind);  // "cut_off"
 // In order of their start.
 std::vector<Outage> find_outages(const History& history);
+// Whether only the outage's own members have logs of that time. It may then be the others that failed.
+bool is_only_witness(const History& history, const Outage& outage);
 
 // Whether a shutdown was requested. etcd also closes its server when it cannot start.
 bool is_request_to_stop(const History& history, const Event& event);
@@ -142,6 +144,9 @@ const Outage* outage_of(const Chronicle& chronicle, MemberId member, TimeUs time
 
 // Whether the member stood still at this time, or has just continued.
 bool is_paused(const Chronicle& chronicle, MemberId member, TimeUs time_us);
+
+// How many voters the cluster had at this time. 0 if its size is only a lower bound: then no count shows a majority.
+std::size_t voters_at(const History& history, const Chronicle& chronicle, TimeUs time_us);
 
 // The member's role after all changes before this time. Nothing if it was added later.
 Membership membership_before(const Chronicle& chronicle, MemberId member, TimeUs time_us);

@@ -26,8 +26,9 @@ const LeaderTerm* successor(const Chronicle& chronicle, const LeaderTerm& leader
   constexpr std::ptrdiff_t kMaxAtOnce = 16;
   for (auto other = later; other != all.begin() && later - other < kMaxAtOnce;) {
     --other;
-    if (other->term > leader_term.term && other->until_us >= leader_term.until_us &&
-        other->member != leader_term.member)
+    const bool is_newer = other->term > leader_term.term ||
+                          (leader_term.before && !other->before && other->from_us == leader_term.from_us);
+    if (is_newer && other->until_us >= leader_term.until_us && other->member != leader_term.member)
       return &*other;
   }
   return later == all.end() ? nullptr : &*later;
@@ -73,7 +74,7 @@ Answer still_down(In in) {
 }
 
 // At least half of the voters were down or unreachable. The fact begins when the last of them went. Members that had
-// been removed do not count.
+// been removed do not count. The count is that of the voters, if it is known.
 Answer majority_down(In in) {
   const TimeUs fell_us = in.leader_term->until_us;
   Fact down{{}, 0, fell_us};
@@ -92,12 +93,13 @@ Answer majority_down(In in) {
     for (const Event* sign : outage.signs) down.prove(sign);
     down.from_us = std::max(down.from_us, outage.from_us);
   }
-  down.count = in.chronicle.voters.size();
-  // A new cluster of Nomad never lists its voters. All members count if the leader itself missed their majority.
-  const bool is_whole = in.history.members().size() > 2 && all_of(in.history.members(), &Member::has_log);
-  if (down.count == 0 && is_whole && in.leader_term->ending == Ending::NoQuorum)
-    down.count = in.history.members().size();
-  return holds(down.count > 1 && down.members.size() * 2 >= down.count, down);
+  if (down.members.empty()) return std::nullopt;
+  down.count = voters_at(in.history, in.chronicle, fell_us);
+  if (down.count > 0) return holds(down.count > 1 && down.members.size() * 2 >= down.count, down);
+  // The cluster may have more members than the logs show, so the leader itself must have missed its majority.
+  return holds(in.leader_term->ending == Ending::NoQuorum && down.members.size() > 1 &&
+                   down.members.size() * 2 >= in.chronicle.size.members,
+               down);
 }
 
 // Every member that makes up the missing majority was asked to stop.
@@ -126,9 +128,9 @@ Answer died_together(In in) {
     all.prove(first_of(in.history.between(outage.until_us - kSecondUs, all.until_us + kSecondUs),
                        [&](const Event& event) { return is_start(event) && outage.has(event.self); }));
   }
-  const std::size_t voters =
-      in.chronicle.voters.empty() ? in.history.members().size() : in.chronicle.voters.size();
-  return holds(all.members.size() > 1 && all.members.size() * 2 > voters, all);
+  if (all.members.size() < 2) return std::nullopt;
+  const std::size_t voters = voters_at(in.history, in.chronicle, own.from_us);
+  return holds(voters > 0 && all.members.size() * 2 > voters, all);
 }
 
 // The leader's slow syncs around its fall. The fact begins with the longest one.
@@ -168,7 +170,7 @@ Answer leader_cut_off(In in) {
   return cut;
 }
 
-// The only member with a log lost all others at once, and never heard of this leader again.
+// The only members with logs lost the others at once, and never heard of this leader again.
 Answer witness_lost_all(In in) {
   for (const Outage& outage : in.chronicle.outages_in(in.leader_term->until_us, in.leader_term->until_us)) {
     if (!covers(outage, in.leader_term->until_us) || outage.has(in.leader_term->member)) continue;
@@ -496,8 +498,9 @@ Answer no_writes(In in) {
   }
   // Every leader is elected by a majority, so the logs of a majority would show it.
   gap.members = in.history.witnesses(gap.from_us, gap.until_us);
-  if (gap.members.size() > std::max<std::size_t>(in.history.members().size() / 2, 1) || majority_down(in))
-    gap.members.clear();
+  const bool is_majority = in.chronicle.size.is_exact &&
+                           gap.members.size() > std::max<std::size_t>(in.history.members().size() / 2, 1);
+  if (is_majority || majority_down(in)) gap.members.clear();
   return gap;
 }
 

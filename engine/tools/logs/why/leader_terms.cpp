@@ -290,8 +290,11 @@ class LeaderTerms {
     leader_term.end(at == nullptr ? Ending::GoesOn : Ending::Unseen, at,
                     at == nullptr ? history_.end_us() : at->time_us);
     const auto end_by = [&](const LeaderTerm& next) {
-      const bool later = next.term == 0 || leader_term.term == 0 ? next.from_us > leader_term.from_us
-                                                                 : next.term > leader_term.term;
+      // A leader from before the logs precedes one that begins with their first line.
+      const bool later =
+          next.term == 0 || leader_term.term == 0
+              ? std::pair(next.from_us, !next.before) > std::pair(leader_term.from_us, !leader_term.before)
+              : next.term > leader_term.term;
       if (next.member == leader_term.member || !later || next.from_us > leader_term.until_us) return;
       leader_term.end(Ending::Unseen, next.begun, next.from_us);
       leader_term.other = next.member;

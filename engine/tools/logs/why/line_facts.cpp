@@ -94,7 +94,7 @@ Answer time_until(In in) {
   return time;
 }
 
-// The members with matching lines are at least half of the known voters, and no leader was elected afterwards.
+// The members with matching lines are at least half of all voters, and no leader was elected afterwards.
 Answer majority_says(In in) {
   Answer all;
   MemberList saying;  // they have not known a leader since
@@ -105,7 +105,8 @@ Answer majority_says(In in) {
     }
     if (knows_leader(event)) std::erase(saying, event.self);
   }
-  if (saying.size() < 2 || saying != all->members || saying.size() * 2 < in.chronicle.voters.size())
+  if (saying.size() < 2 || saying != all->members || !in.chronicle.size.is_exact ||
+      saying.size() * 2 < in.chronicle.voters.size())
     return std::nullopt;
   return holds(!any_of(in.history.since(all->until_us), knows_leader), *all);
 }

@@ -11,8 +11,9 @@ bool is_heard_after(const History& history, MemberId member, TimeUs time_us) {
 }
 
 bool is_only_witness(const History& history, const Outage& outage) {
-  return outage.kind == Outage::Kind::CutOff && outage.members.size() == 1 &&
-         history.witnesses(outage.from_us, outage.until_us) == outage.members;
+  const MemberList witnesses = history.witnesses(outage.from_us, outage.until_us);
+  return outage.kind == Outage::Kind::CutOff && !witnesses.empty() &&
+         all_of(witnesses, [&](MemberId member) { return outage.has(member); });
 }
 
 LivenessEvidence::LivenessEvidence(const History& history)

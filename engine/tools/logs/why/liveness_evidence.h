@@ -18,8 +18,6 @@ inline bool is_contact(const Event& event) {
 inline bool is_heard(const Event& event) { return is_contact(event) || event.is(Kind::Follows); }
 // Whether the member wrote a line after this time, or another member heard from it.
 bool is_heard_after(const History& history, MemberId member, TimeUs time_us);
-// Whether the outage is that of the only member whose log covers it. It may then be the others that failed.
-bool is_only_witness(const History& history, const Outage& outage);
 
 inline constexpr TimeUs kGapUs = 10 * kSecondUs;           // between complaints about one problem, at most
 inline constexpr TimeUs kLongestSyncUs = 300 * kSecondUs;  // a slow sync is reported only when it ends

@@ -43,11 +43,28 @@ Answer late_by_itself(In in) {
   return holds(is_in(mapped(in.outage->signs, &Event::kind), Kind::LateHeartbeat));
 }
 
-// The logs of all its members cover the outage.
-Answer all_ran(In in) {
-  return holds(all_of(in.outage->members, [&](MemberId member) {
-    return in.history.tells_of(member, in.outage->from_us, in.outage->until_us);
-  }));
+// The members of the outage that may not have been running.
+Answer not_seen_running(In in) {
+  const Outage& outage = *in.outage;
+  const MemberList unseen = filtered(outage.members, [&](MemberId member) {
+    return outage.kind == Outage::Kind::Unknown ||
+           !in.history.tells_of(member, outage.from_us, outage.until_us);
+  });
+  return holds(!unseen.empty(), {unseen});
+}
+
+// Both sides have logs of that time, among them all members of the outage.
+Answer all_ran(In in) { return holds(!not_seen_running(in) && !is_only_witness(in.history, *in.outage)); }
+
+// The members that report the outage, if all logs of that time are from outside it, and not from a majority.
+Answer few_report(In in) {
+  const Outage& outage = *in.outage;
+  const MemberList witnesses = in.history.witnesses(outage.from_us, outage.until_us);
+  Fact fact;
+  for (const Event* sign : outage.signs) add_member(fact.members, sign->self);
+  return holds(witnesses.size() * 2 <= in.chronicle.size.members &&
+                   !any_of(witnesses, [&](MemberId member) { return outage.has(member); }),
+               fact);
 }
 
 // A Vault has started again, but was never unsealed.
@@ -57,10 +74,11 @@ Answer still_sealed(In in) {
   return Fact{in.outage->members, in.history.process(runs.back()).first_us};
 }
 
-// The member lost all others, and no other log says which side failed.
+// Members lost the others, and no log of those says which side failed.
 Answer only_witness(In in) {
   if (!is_only_witness(in.history, *in.outage)) return std::nullopt;
   Fact fact = fact_of(*in.outage);
+  fact.members = in.history.witnesses(fact.from_us, fact.until_us);
   for (const Event* sign : in.outage->signs) add_member(fact.others, sign->peer);
   return fact;
 }
@@ -113,7 +131,9 @@ constexpr NamedFact kFactsOfOutages[] = {
     {"noticed", [](In in) { return holds(!in.outage->signs.empty()); }},
     {"witnesses", [](In in) { return holds(in.outage->signs.size() > 1); }},
     {"late_by_itself", late_by_itself},
+    {"not_seen_running", not_seen_running},
     {"all_ran", all_ran},
+    {"few_report", few_report},
     {"still_sealed", still_sealed},
     {"only_witness", only_witness},
     {"leader_stayed", leader_stayed},

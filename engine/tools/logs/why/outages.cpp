@@ -489,7 +489,10 @@ class Outages {
   }
 
   Outage::Kind kind_of(const Outage& outage) const {
-    if (outage.members.size() > 1) return Is::CutOff;
+    const auto has_log = [&](MemberId one) {
+      return history_.tells_of(one, outage.from_us, outage.until_us);
+    };
+    if (outage.members.size() > 1) return any_of(outage.members, has_log) ? Is::CutOff : Is::Unknown;
     const MemberId member = outage.members[0];
     if (begins_within(outage) || is_in(absent(), member)) return Is::Down;
     // If only the member's own complaints show the outage, it was running, however brief they are.
