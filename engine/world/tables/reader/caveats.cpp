@@ -119,9 +119,9 @@ bool names_several(const Sheet& sheet, const ServerRow& server) {
     if (at + 1 < label.tokens && words[at + 1].is_number()) continue;  // one row of "Servers 1-2"
     // Links have their table on one line, and may have any name.
     if (!word.is_word() || (sheet.is_one_line && word.text == label.name)) continue;
-    if (is_among(
-            " followers candidates servers nodes peers replicas members others rest both all each every everyone and or to through ",
-            word.text))
+    if (is_among(" followers candidates servers nodes peers replicas members others rest both all"
+                 " each every everyone and or to through ",
+                 word.text))
       return true;
   }
   return false;

@@ -3,7 +3,7 @@
 //
 // Text could be part of a log if it stands in an entry's place, has a name followed by terms, or names a server that
 // has no row. So a stage that takes a log for a title or a remark causes a refusal, never an answer about other logs.
-// Beside a log, in a remark, a field's value or an ignored column, any word could be, unless it is known to be harmless.
+// Beside a log, in a remark, a field's value or an ignored column, so could any word that is not known to be harmless.
 
 #include <vector>
 
