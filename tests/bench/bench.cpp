@@ -191,8 +191,11 @@ std::optional<Rival> Report::find(Rival rival, const std::string& metric) const 
 
 void Report::compare(Figure figure, const Measure& ours, const std::vector<Rival>& rivals) {
   if (!wants(figure.metric)) return;
+  const double warm_s = cpu_seconds() + options_.seconds;
   ours();  // warm up
   if (!options_.once.empty()) {
+    // node optimises WebAssembly only once it has run for a while. A short measurement would include that work.
+    while (cpu_seconds() < warm_s) ours();
     figure.value = ours();
     results_.push_back({std::move(figure), {}});
     return;
