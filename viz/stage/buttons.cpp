@@ -48,9 +48,10 @@ void arrange_buttons(Stage& stage) {
   stage.client.h = has_client ? std::round(kTouchTarget * stage.scale()) : 0;
   const Vec2 widths = narrow ? Vec2{52, 60} : Vec2{88, 108};
   // A step of an answer decides itself whether it shows the disks.
-  if (const float disks = narrow ? 48 : 56; !stage.switcher.empty() && frame.cluster != nullptr &&
-                                            frame.player == raft::kNone && !stage.selection.guide.details &&
-                                            row.w >= disks)
+  if (const float disks = narrow ? 48 : 56;
+      !stage.switcher.empty() && frame.cluster != nullptr && frame.player == raft::kNone &&
+      !stage.selection.guide.details &&
+      row.w >= disks + (stage.options.offers_membership ? widths.x + widths.y + 4 : 0))
     stage.disks_button = row.cut_left(disks);
   if (!stage.options.offers_membership || row.w < widths.x + widths.y + 4) return;
   if (stage.rows) row.cut_left(row.w - widths.x - widths.y);

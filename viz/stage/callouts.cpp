@@ -51,8 +51,9 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
     context.values = newest_values(member.store, stage.ui.medium(stage.font, 0), 9 * stage.font);
   if (stage.rows) add_log_notes(stage, member, context.log_notes);
   Passing<Callout> rows = shown_callouts(context, member);
-  // Its disk says so itself.
-  if (has_disk_below(stage, stage.index_of(member.id)) && !context.is_selected)
+  // Its disk says that it is syncing.
+  if (has_disk_below(stage, stage.index_of(member.id)) && !context.is_selected &&
+      member.held_replies.empty())
     std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Sync; });
   return rows;
 }

@@ -187,8 +187,7 @@ DiskNote note_of_disk(const DiskStrip& strip) {
       strip.log.is_vote_synced &&
       (strip.log.entries.empty() || strip.log.entries.back().state == StoredState::Synced);
   if (!is_synced && member.sync_ends_us == 0) return {"not synced", "not synced", theme.warning};
-  if (!is_synced)
-    return {member.held_replies.empty() ? "syncing" : "syncing: reply waits", "syncing", theme.text};
+  if (!is_synced) return {"syncing", "syncing", theme.text};
   if (member.storage.tears_next_write)
     return {"power fails in its next write", "power will fail", theme.warning};
   return {};

@@ -169,7 +169,8 @@ void draw_transfer(const LogRow& row, const Rect& bar, Ui& ui) {
   fill(ui.list(), {bar.x, bar.y, bar.w * share, bar.h}, ink(blend(theme.panel, theme.good, 0.42F)),
        kCellCorner);
   outline(ui.list(), bar, ink(theme.good), kCellCorner, 1.5F);
-  write_in_box(row, bar, {"receiving a snapshot", "receiving"}, ui);
+  const Words percent = share < 0.01F ? Words() : ": " + digits(static_cast<int>(share * 100)) + " %";
+  write_in_box(row, bar, {"receiving a snapshot" + percent, "receiving" + percent, "receiving"}, ui);
   ui.region(region_of("transfer.", row), bar);
 }
 

@@ -161,7 +161,7 @@ TEST_SUITE("disks on the stage") {
     screen.app().workbench().selection().open(Tab::Disk);
     screen.go_to(1070);
     EXPECT(screen.says("disk.summary", "x=8 is torn"));
-    EXPECT(screen.read(Area::Inspector).find("x=8 is torn") != std::string::npos);
+    EXPECT(screen.says("panel.inspector", "x=8 is torn"));
   }
 
   TEST_CASE("three gestures tear a write, without a slow disk") {

@@ -402,7 +402,7 @@ The end.
     student.click("offer.restart");
     student.play_on();
     student.draw(3);
-    EXPECT(student.words_in("snapshot.3") == "snapshot\n");
+    EXPECT(student.words_in("snapshot.3") == "k7=9 …\nsnapshot\n");
   }
 
   TEST_CASE("two writes at once are both to be seen") {

@@ -101,7 +101,10 @@ void expect_linked_run(const nlohmann::json& then) {
     Screen screen({1280, 800}, host);
     REQUIRE(screen.app().open_link(opened).ok());
     expect_run(screen, then);
-    EXPECT(screen.app().notice() == "");
+    // This preset has another meaning now, and the screen says so.
+    const bool has_old_preset = opened.find("v=7") != std::string::npos && opened.ends_with("preset=paper");
+    EXPECT((has_old_preset ? screen.app().notice().starts_with("Warning: with a scenario of version 7")
+                           : screen.app().notice().empty()));
     screen.app().steer(cmd::Share{});
     screen.draw(1, kNoTimeS);
     if (!then.contains("b")) continue;

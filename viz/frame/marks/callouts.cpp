@@ -230,7 +230,9 @@ class CalloutList {
   }
 
   void add_sync() {
-    if (member_.sync_ends_us == 0 || !(has_slow_disk(member_) || choice_.short_syncs)) return;
+    if (member_.sync_ends_us == 0 ||
+        !(has_slow_disk(member_) || member_.storage.tears_next_write || choice_.short_syncs))
+      return;
     const Words left = text::duration(std::max<std::int64_t>(0, member_.sync_ends_us - frame_.time_us));
     if (member_.held_replies.empty())
       return rows_.push_back({Kind::Sync, "fsync: " + left + " left", "fsync", Tone::Quiet});

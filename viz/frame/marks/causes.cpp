@@ -82,8 +82,10 @@ void describe_loss(const sim::World& world, const sim::Event& lost, DecisionMark
 }
 
 // The server's shape does not show that the change is new.
-const char* tag_of_action(sim::Command::Kind kind) {
+const char* tag_of_action(const sim::Command& command) {
   using Kind = sim::Command::Kind;
+  const Kind kind = command.kind;
+  if (kind == Kind::Crash && command.unsynced == member::Unsynced::Torn) return "loses power";
   return kind == Kind::Crash    ? "has just crashed"
          : kind == Kind::Pause  ? "has just paused"
          : kind == Kind::Resume ? "resumes"
@@ -233,8 +235,7 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
     if (first.kind == Kind::Acted && first.command->kind == sim::Command::Kind::Restart &&
         mark.server != raft::kNone)
       describe_restart(step, mark);
-    if (first.kind == Kind::Acted && mark.gist.tag.empty())
-      mark.gist.tag = tag_of_action(first.command->kind);
+    if (first.kind == Kind::Acted && mark.gist.tag.empty()) mark.gist.tag = tag_of_action(*first.command);
     if (first.kind == Kind::Acted && first.command->kind == sim::Command::Kind::Drop)
       describe_drop(step, *first.command, mark);
     if (step.find(Kind::RequestSent) != nullptr && step.decisions.empty()) mark.cause = Cause::Client;
