@@ -6,6 +6,7 @@
 #include "sim/fields.h"
 #include "sim/kept_settings.h"
 #include "sim/new_settings.h"
+#include "sim/read_names.h"
 
 namespace raftarium::sim {
 
@@ -89,6 +90,8 @@ std::string main_part(const Command& command, const Names& names) {
       if (load.open) return text(what, ", one every ", load.every_us, " us");
       return text(what, " by ", load.clients, " clients, each after ", load.every_us, " us");
     }
+    case Kind::Read:
+      return text(' ', command.key, " (", name_of_read(command.mode), ')');
     case Kind::AddServer:
     case Kind::RemoveServer:
       return command.node == raft::kNone ? "" : who;

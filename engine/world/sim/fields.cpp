@@ -287,7 +287,7 @@ ActionRow make_row(Kind kind) {
     case Kind::Delete:
       return {"delete", {key, session, through}, " {key}"};
     case Kind::Read:
-      return {"read", {key, mode, through}, " {key} ({mode})"};
+      return {"read", {key, mode, through}};
     case Kind::Swap:
       return {"swap",
               {key, {&kExpected, kNeeded, "Expected value"}, value, session, through},

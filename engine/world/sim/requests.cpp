@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "sim/linearizability.h"
+#include "sim/read_names.h"
 
 namespace raftarium::sim {
 
@@ -23,7 +24,7 @@ std::string describe(const Request& request) {
     case Request::Kind::Read:
       break;
   }
-  return base::one_line("read " + command.key + " (" + member::describe(request.mode) + ")");
+  return base::one_line("read " + command.key + " (" + name_of_read(request.mode) + ")");
 }
 
 std::string told(const Request& request) {

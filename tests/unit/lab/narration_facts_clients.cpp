@@ -238,7 +238,7 @@ constexpr Sentence kClients[] = {
      [](const Said& s) { return about(s, returns) && about(s, is_linearizable_by_lease); }},
     {"{*} returns: {*}.",
      [](const Said& s) { return about(s, returns) && !about(s, is_linearizable_by_lease); }},
-    {"The setting lease_reads covers linearizable reads too.",
+    {"The setting lease_reads replaces ReadIndex with the lease.",
      [](const Said& s) {
        const Nodes all = s.after.members();
        return about(s, is_linearizable_by_lease) && std::any_of(all.begin(), all.end(), [&](NodeId node) {
@@ -250,6 +250,13 @@ constexpr Sentence kClients[] = {
        return about(s, [](const Said& said, const sim::Request& r) {
          return r.mode == member::ReadMode::Serializable && r.answered_by == said.who() &&
                 r.index.is_zero();
+       });
+     }},
+    {"{S} answers from its own state, which is stale.",
+     [](const Said& s) {
+       return about(s, [](const Said& said, const sim::Request& r) {
+         return r.mode == member::ReadMode::Serializable && r.answered_by == said.who() &&
+                r.index < r.floor;
        });
      }},
     {"This is {S}'s local state at index {n}, which may be stale.",

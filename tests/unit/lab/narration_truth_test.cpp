@@ -179,7 +179,7 @@ TEST_CASE("a request that is stuck under a leader has a reason") {
   expect_story(
       newest_led_by_s1(R"(, "check_quorum": false)", R"({"at": "1s", "do": "crash", "node": "S2"},
     {"at": "1s", "do": "crash", "node": "S3"}, {"at": "1100ms", "do": "read", "key": "x", "through": "S1"})"),
-      {" the client has waited for read x (linearizable). S1 leads term 1. It must hear from a majority "
+      {" the client has waited for read x (ReadIndex). S1 leads term 1. It must hear from a majority "
        "before the request is answered. S2 and S3 are down.\n"});
   expect_story(newest_led_by_s1("", R"({"at": "1s", "do": "set_process", "step_time": "900ms"},
     {"at": "1100ms", "do": "put", "key": "x", "value": "1"})"),
@@ -284,8 +284,8 @@ TEST_CASE("a lease read before the leader's first lease is confirmed by a majori
 TEST_CASE("a linearizable read says so if it was served from the lease") {
   expect_story(
       reported("linearizable_read_from_lease"),
-      {"read x (linearizable) is served from the lease, and returns: old. The leader relies on its lease",
-       " The setting lease_reads covers linearizable reads too.\n"});
+      {"read x (ReadIndex) is served from the lease, and returns: old. The leader relies on its lease",
+       " The setting lease_reads replaces ReadIndex with the lease.\n"});
 }
 
 TEST_CASE("a write that is answered by its retry names the entry in which it took effect") {

@@ -75,7 +75,7 @@ TEST_CASE("linearizability: an answer older than a write acknowledged before the
   History history;
   history.appends(1, writes).takes(1, writes, {false, false}).acknowledges(1, 3, 8);
   EXPECT(history.tells(2, history.asks(9), 2, 1).violations() ==
-         "linearizability: S2 answers request 9 (read x (linearizable)) as of entry 2: ; but request 8 was "
+         "linearizability: S2 answers request 9 (read x (ReadIndex)) as of entry 2: ; but request 8 was "
          "answered as of "
          "entry 3 before it was sent");
 }

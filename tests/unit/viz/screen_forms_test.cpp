@@ -291,7 +291,7 @@ TEST_SUITE("forms on the screen") {
     screen.turn("mode", -1);  // the last of three choices
     screen.turn("session", -1);
     screen.done();
-    EXPECT(screen.frame().story.back().why.find("50 % are reads (serializable)") != std::string::npos);
+    EXPECT(screen.frame().story.back().why.find("50 % are reads (local)") != std::string::npos);
     screen.play_until(screen.frame().time_us + 3'000'000);
     int asked = 0;
     int written = 0;

@@ -160,9 +160,9 @@ TEST_SUITE("menus") {
     const std::size_t before = menus.frame().requests.size();
     const std::array<std::array<const char*, 2>, 7> ways = {{{"put", "write"},
                                                              {"put_bare", "write"},
-                                                             {"read", "(linearizable)"},
+                                                             {"read", "(ReadIndex)"},
                                                              {"read_lease", "(lease)"},
-                                                             {"read_local", "(serializable)"},
+                                                             {"read_local", "(local)"},
                                                              {"swap", "swap"},
                                                              {"delete", "delete"}}};
     for (const auto& [name, text] : ways) {

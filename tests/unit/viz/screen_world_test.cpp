@@ -102,9 +102,9 @@ TEST_SUITE("the world through the interface") {
   TEST_CASE("a client reads in three ways, swaps and deletes") {
     Cluster cluster;
     cluster.select(cluster.leader);
-    const std::vector<std::pair<std::string, std::string>> ways = {{"read", "(linearizable)"},
+    const std::vector<std::pair<std::string, std::string>> ways = {{"read", "(ReadIndex)"},
                                                                    {"read_lease", "(lease)"},
-                                                                   {"read_local", "(serializable)"},
+                                                                   {"read_local", "(local)"},
                                                                    {"swap", "swap"},
                                                                    {"delete", "delete"}};
     for (const auto& way : ways) {

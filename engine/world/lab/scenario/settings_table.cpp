@@ -87,7 +87,7 @@ constexpr SettingLabels kSettingLabels[] = {
      "A new leader appends a no-op entry (§8). Off: only when a read needs one.", "noop blank"},
     {"", "Clients", ""},
     {"lease_reads", "Lease reads",
-     "The leader serves even linearizable reads from its lease. Needs CheckQuorum.",
+     "The leader serves reads from its lease, instead of using ReadIndex. Needs CheckQuorum.",
      "readindex linearizable"},
     {"request_timeout", "Retry after", "A client waits this long for a reply, then retries.",
      "request timeout"},

@@ -11,6 +11,7 @@
 #include "sim/fields.h"
 #include "sim/kept_settings.h"
 #include "sim/new_settings.h"
+#include "sim/read_names.h"
 
 namespace raftarium::lab {
 
@@ -210,8 +211,8 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
           text(command.load.open ? "One every " : "A client pauses for ",
                duration_text(command.load.every_us),
                command.load.open ? " on average; " : " after each reply; ",
-               percent_text(command.load.reads_per_million), " are reads (", member::describe(command.mode),
-               ").")};
+               percent_text(command.load.reads_per_million), " are reads (",
+               sim::name_of_read(command.mode), ").")};
     case Kind::Nemesis:
       return {text("Random faults begin: ", counted(command.nemesis.strikes, "fault", "faults"),
                    " will be injected."),

@@ -71,7 +71,8 @@ bool is_missing_from(const sim::World& world, const sim::Request& read, const si
 }
 
 std::string about_missed_write(const sim::World& world, const sim::Request& read) {
-  const sim::Request* write = world.violations().empty() ? nullptr : write_before(world, read);
+  const bool may_miss = read.is_linearizable() ? !world.violations().empty() : read.index < read.floor;
+  const sim::Request* write = may_miss ? write_before(world, read) : nullptr;
   if (write == nullptr) return "";
   const bool shows_it = write->kind == sim::Request::Kind::Delete
                             ? !read.found
@@ -86,6 +87,8 @@ std::string about_missed_write(const sim::World& world, const sim::Request& read
 std::string why_fresh(const sim::World& world, const sim::Request& read) {
   if (read.mode == member::ReadMode::Serializable) {
     const std::string who = world.name(read.answered_by);
+    if (const std::string missed = about_missed_write(world, read); !missed.empty())
+      return text(who, " answers from its own state, which is stale.", missed);
     if (read.index.is_zero()) return text(who, " has not applied any entry, so the result may be stale.");
     if (sim::takes_time_to_apply(world.config(), read.answered_by))
       return text(
@@ -97,7 +100,7 @@ std::string why_fresh(const sim::World& world, const sim::Request& read) {
   return text(about_lease(world, read), about_missed_write(world, read),
               read.mode == member::ReadMode::Lease
                   ? ""
-                  : " The setting lease_reads covers linearizable reads too.");
+                  : " The setting lease_reads replaces ReadIndex with the lease.");
 }
 
 }  // namespace raftarium::lab
