@@ -56,9 +56,11 @@ std::optional<std::int64_t> next_plan_us(const lab::Timeline& timeline, std::int
 bool brings_counted_reply(const sim::World& world, const Focus& focus) {
   constexpr std::size_t kMaxVoters = 7;
   const sim::Event& event = world.events().front();
+  const bool is_of_read = focus.kind == Focus::Kind::Request && focus.request != 0 &&
+                          world.requests()[static_cast<std::size_t>(focus.request - 1)].is_read();
   return traits_of(focus.kind).counts_replies && event.kind == sim::Event::Kind::Delivered &&
          raft::is_response(event.message_type) &&
-         event.apparent_type() != raft::MessageType::MsgHeartbeatResp &&
+         (is_of_read || event.apparent_type() != raft::MessageType::MsgHeartbeatResp) &&
          world.members().size() <= kMaxVoters;
 }
 

@@ -173,11 +173,18 @@ kv::KeyValue something_stored(const Frame& frame, raft::NodeId through) {
 
 }  // namespace
 
+Command next_read(const Frame& frame, raft::NodeId through) {
+  Command command = about(CommandKind::Read, through);
+  command.key = something_stored(frame, through).key;
+  if (command.key.empty()) command.key = kClientKey;
+  return command;
+}
+
 std::vector<Offer> client_offers(const Frame& frame, raft::NodeId through) {
   using member::ReadMode;
   const Command put = next_put(frame, through);
   const kv::KeyValue stored = something_stored(frame, through);
-  const std::string key = stored.key.empty() ? put.key : stored.key;
+  const std::string key = next_read(frame, through).key;
   const auto on_key = [&](CommandKind kind) {
     Command command = about(kind, through);
     command.key = key;
@@ -212,7 +219,7 @@ std::vector<Offer> client_offers(const Frame& frame, raft::NodeId through) {
       {"client.put", "Write " + put.key + "=" + put.value,
        through == raft::kNone ? text::kClient : text::kPropose, put},
       {"client.put_bare", "Write without a session", text::kPutBare, bare},
-      {"client.read", "Linearizable read of " + key, text::kRead, read(ReadMode::Linearizable)},
+      {"client.read", "Read " + key + " (ReadIndex)", text::kRead, read(ReadMode::Linearizable)},
       {"client.read_lease", "Lease read of " + key + (has_leases ? "" : " (leases are off)"),
        has_leases ? text::kReadLease : text::kReadLeaseOff, read(ReadMode::Lease)},
       {"client.read_local", "Local read of " + key + " (may be stale)", text::kReadLocal,

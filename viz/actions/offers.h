@@ -29,6 +29,8 @@ inline bool offers_game(const Frame& frame) {
 std::vector<Offer> disk_offers(const MemberView& member);
 std::vector<Offer> clock_offers(const MemberView& member);
 std::vector<Offer> process_offers(const MemberView& member);
+// A ReadIndex read of the key that the client writes, or else of one that exists.
+sim::Command next_read(const Frame& frame, raft::NodeId through);
 // Requests of a client to the member `through`; kNone: to the leader.
 std::vector<Offer> client_offers(const Frame& frame, raft::NodeId through);
 // Acts on one direction of a link.

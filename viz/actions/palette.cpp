@@ -134,6 +134,7 @@ void add_search_words(std::vector<PaletteLine>& lines) {
     for (const SearchWords& row : kSearchWords) {
       if (line.name.starts_with(row.name)) (line.words += ' ') += row.words;
     }
+    if (line.name == "client.read") line.words += " get linearizable";
   }
 }
 

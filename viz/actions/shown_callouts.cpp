@@ -75,12 +75,17 @@ void add_decision(const CalloutContext& context, const MemberView& member, Passi
   // A step that is about somebody else's request has nothing to do with what the server counts for itself.
   const bool answers_request = mark.message && !raft::is_response(mark.message->type) && mark.is_current;
   if (mark.tally.voters.any() || (answers_request && !context.is_selected))
-    std::erase_if(rows, [](const Callout& row) { return row.tally.voters.any(); });
-  if (mark.tally.voters.any())
-    rows.push_back(count_callout(mark.counted, mark.tally, Words(mark.tally_title)));
+    std::erase_if(rows, [](const Callout& row) { return row.tally.voters.any() && !is_read_step(row); });
+  if (mark.tally.voters.any() &&
+      (mark.counted != Counted::Read || std::none_of(rows.begin(), rows.end(), is_read_step)))
+    rows.insert(rows.begin(), count_callout(mark.counted, mark.tally, Words(mark.tally_title)));
   if (mark.gist.rule == raft::Rule::Commit)
     std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::OldTerm; });
-  std::erase_if(rows, [&](const Callout& row) { return row.kind == Kind::Ignores && mark.is_ignored; });
+  // The tag says the same.
+  std::erase_if(rows, [&](const Callout& row) {
+    return mark.is_current && ((row.kind == Kind::Ignores && mark.gist.rule == raft::Rule::PreVote) ||
+                               (row.kind == Kind::CheckQuorum && mark.gist.tag == kStepsDownAlone));
+  });
   if (!context.in_rows && member.saved_index > member.snapshot_index && context.is_selected)
     rows.push_back(
         {Kind::Saved, "snapshot through " + digits(member.saved_index.value()), {}, Tone::Quiet});
@@ -126,9 +131,11 @@ bool is_left_over(const CalloutContext& context, const MemberView& member, const
     case Kind::Copies:
       return (is_decided || (is_answer && !mark.cells.empty())) &&
              std::none_of(mark.cells.begin(), mark.cells.end(), is_counted);
+    case Kind::ReadNote:
     case Kind::Read:
+    case Kind::ReadApply:
       if (mark.counted == Counted::Read && mark.tally.voters.any())
-        return true;  // it may be of another read
+        return !is_read_step(row);  // it may be of another read
       return !is_answer && mark.request == 0 &&
              !(mark.gist.rule && lab::section_of(*mark.gist.rule).first == raft::Rule::ReadAfterCommit);
     case Kind::Troubles:
@@ -160,10 +167,20 @@ Passing<Callout> most_important(Passing<Callout> rows, bool is_selected) {
       return std::pair(other.tone != Tone::Harm, other.kind) > std::pair(row.tone != Tone::Harm, row.kind);
     };
     const auto has_tally = [](const Callout& other) { return other.tally.voters.any(); };
-    if (has_tally(row) && !is_selected && std::any_of(sorted.begin(), sorted.end(), has_tally)) continue;
+    if (has_tally(row) && !is_selected && std::any_of(sorted.begin(), sorted.end(), has_tally)) {
+      if (!is_read_step(row)) continue;
+      row.tally = {};
+    }
     sorted.insert(std::find_if(sorted.begin(), sorted.end(), is_later), std::move(row));
   }
-  if (!is_selected && sorted.size() > kMaxCallouts) sorted.resize(kMaxCallouts);
+  const std::size_t limit =
+      kMaxCallouts + (std::any_of(sorted.begin(), sorted.end(), is_read_step) ? 2 : 0);
+  // A lease's ring is never without its words.
+  const auto is_spare = [](const Callout& row) { return row.kind != Kind::Lease; };
+  if (!is_selected && sorted.size() > limit)
+    sorted.erase(
+        std::remove_if(sorted.begin() + static_cast<std::ptrdiff_t>(limit), sorted.end(), is_spare),
+        sorted.end());
   return sorted;
 }
 
@@ -187,10 +204,15 @@ Passing<Callout> shown_callouts(const CalloutContext& context, const MemberView&
       {guide.basics(),
        guide.votes || (is_in_step && asks_for(context.guide, context.decision, lab::StageDetail::Votes)),
        is_selected, is_selected && decision != nullptr});
+  // A read's steps stay in sight until the last one is done.
+  const bool is_reading = std::any_of(rows.begin(), rows.end(),
+                                      [](const Callout& row) { return row.step == Callout::Step::Open; });
+  const auto stays = [&](const Callout& row) { return is_reading && is_read_step(row); };
   if (!is_selected && is_harm_said_elsewhere(context, member))
     std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Harm; });
   if (!is_selected && decision != nullptr && decision->is_current)
-    std::erase_if(rows, [&](const Callout& row) { return is_left_over(context, member, row); });
+    std::erase_if(rows,
+                  [&](const Callout& row) { return !stays(row) && is_left_over(context, member, row); });
   // A round counts copies only at the step that decides on them.
   if (guide.round) std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Copies; });
   rows.insert(rows.end(), context.log_notes.begin(), context.log_notes.end());
@@ -206,8 +228,8 @@ Passing<Callout> shown_callouts(const CalloutContext& context, const MemberView&
   add_annotated_log(context, member, rows);
   std::erase_if(rows, [&](const Callout& row) {
     const CalloutShown shown = about(row.kind).shown;
-    const bool is_wanted =
-        is_selected || shown == CalloutShown::Always || (shown == CalloutShown::InFocus && is_in_focus);
+    const bool is_wanted = is_selected || stays(row) || shown == CalloutShown::Always ||
+                           (shown == CalloutShown::InFocus && is_in_focus);
     // An answer's sentence says which rule is changed, and the rows show how far a log has come.
     return !is_wanted || (row.kind == Kind::ChangedRule && guide.is_answer()) ||
            (context.in_rows && (row.kind == Kind::Incoming || row.kind == Kind::Learner));

@@ -29,7 +29,7 @@ inline bool asks_for(const Guidance& guide, const DecisionMark* decision, lab::S
 bool shows_values(const CalloutContext& context, const MemberView& member);
 
 // Harm comes first, and the rest in the order of Callout::Kind. Unless the server is selected, there are at most three
-// rows, and at most one of them has a tally.
+// rows, and at most one of them has a tally. The steps of a read count as one row, and a lease is extra.
 Passing<Callout> shown_callouts(const CalloutContext& context, const MemberView& member);
 
 }  // namespace raftarium::viz

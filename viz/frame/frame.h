@@ -103,6 +103,7 @@ struct MemberView {
       read_round{};                  // a leader's oldest ReadIndex round that still waits for a majority
   bool may_hold_lease = false;       // its settings give it a lease when it leads
   std::optional<LeaseView> lease{};  // only on a leader, and only if lease reads are in use
+  std::optional<StepDownCountdown> step_down{};
   std::optional<SnapshotTransfer> snapshot_transfer{};  // that it is receiving
   std::vector<raft::Message> held_replies{};            // to other members; they leave after the sync
   LogPast past{};

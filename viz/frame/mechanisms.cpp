@@ -1,9 +1,11 @@
 #include "viz/frame/mechanisms.h"
 
 #include <algorithm>
+#include <array>
 
 #include "lab/telling/leases.h"
 #include "viz/frame/find.h"
+#include "viz/frame/marks/tally.h"
 
 namespace raftarium::viz {
 namespace {
@@ -55,19 +57,91 @@ bool uses_leases(const lab::Timeline& timeline, const Frame& frame, raft::NodeId
           std::any_of(actions.begin(), actions.end(), will_be_by_lease));
 }
 
-void add_read(const sim::World& world, const sim::Request& request, MemberView& server) {
+bool still_replies(const Frame& frame, raft::NodeId leader, raft::NodeId voter) {
+  return voter == leader || (reaches(frame, leader, voter) && !find_link(frame, leader, voter)->clogged &&
+                             !find_link(frame, voter, leader)->clogged);
+}
+
+// A check counts every reply since the previous one, so the first after a fault usually passes.
+std::optional<StepDownCountdown> countdown_of(const sim::World& world, const Frame& frame,
+                                              const MemberView& leader) {
+  const raft::ConfState& voters = leader.status.conf_state;
+  const auto replies = [&](raft::NodeId id) { return still_replies(frame, leader.id, id); };
+  if (!leader.checks_quorum || leader.process != Process::Running || share_of(voters, replies).decides())
+    return std::nullopt;
+  const std::int64_t period_us =
+      world.config().of(leader.id).election_ticks * world.tick_period_us(leader.id);
+  StepDownCountdown countdown{tally_of(voters, replies).yes, leader.timer_left_us};
+  for (bool is_next = true;; is_next = false, countdown.left_us += period_us) {
+    const std::int64_t check_us = frame.time_us + countdown.left_us;
+    const auto is_certain = [&](raft::NodeId id) {
+      const auto has_replied = [&](const raft::ProgressView& peer) {
+        return peer.id == id && peer.recent_active;
+      };
+      const auto is_in_time = [&](const MessageView& view) {
+        const raft::Message& m = view.message;
+        return m.from == id && m.to == leader.id && m.term == leader.status.hard_state.term &&
+               (m.type == raft::MessageType::MsgAppResp || m.type == raft::MessageType::MsgHeartbeatResp) &&
+               !view.doomed && !find_link(frame, id, leader.id)->clogged && view.deliver_us <= check_us &&
+               (is_next || view.deliver_us > check_us - period_us);
+      };
+      const std::vector<raft::ProgressView>& peers = leader.status.progress;
+      return id == leader.id || (is_next && std::any_of(peers.begin(), peers.end(), has_replied)) ||
+             std::any_of(frame.messages.begin(), frame.messages.end(), is_in_time);
+    };
+    if (!share_of(voters, [&](raft::NodeId id) { return is_certain(id) || replies(id); }).decides())
+      return countdown;
+    countdown.may_be_sooner = countdown.may_be_sooner || !share_of(voters, is_certain).decides();
+  }
+}
+
+// The core forgets a round once a majority has replied, so this finds the replies among the recent messages.
+ServerSet confirmers_of(const lab::Timeline& timeline, const sim::Request& read, const MemberView& leader,
+                        raft::Index index) {
+  constexpr std::size_t kLookedBack = 500;
+  std::int64_t since_us = read.asked_us + timeline.world().config().client_latency_us(leader.id);
+  // The read may have waited for the first commit of the term.
+  const std::vector<lab::Mark>& marks = timeline.marks();
+  const auto commit = std::find_if(marks.rbegin(), marks.rend(), [&](const lab::Mark& mark) {
+    return mark.kind == lab::Mark::Kind::Commit && mark.node == leader.id &&
+           mark.event <= timeline.event_count();
+  });
+  if (commit != marks.rend() && index == leader.status.hard_state.commit)
+    since_us = std::max(since_us, commit->time_us);
+  std::array<std::uint64_t, sim::kMaxMembers + 1> asked_event{};  // by id; 0: not yet
+  ServerSet confirmed = set_of({leader.id});
+  for (const lab::TracedMessage& m : timeline.messages(kLookedBack)) {
+    const bool is_reply = raft::is_response(m.type);
+    const bool is_heartbeat = m.heartbeat || m.type == raft::MessageType::MsgHeartbeat ||
+                              m.type == raft::MessageType::MsgHeartbeatResp;
+    if (!is_heartbeat || m.lost || m.ended_us < 0 || m.sent_us < since_us ||
+        m.term != leader.status.hard_state.term)
+      continue;
+    const auto voter = static_cast<std::size_t>((is_reply ? m.from : m.to).value());
+    std::uint64_t& asked = asked_event.at(voter);
+    if (!is_reply && asked == 0) asked = m.ended_event;
+    if (is_reply && asked != 0 && m.sent_event >= asked) confirmed.set(voter);
+  }
+  return confirmed;
+}
+
+void add_read(const lab::Timeline& timeline, const sim::Request& request, MemberView& server) {
   if (server.reads.size() >= kReadsShown) return;
-  ReadView read{request.id, request.mode, ReadView::Phase::Answered, request.index, request.by_lease};
+  ReadView read{request.id,       request.mode,      ReadView::Phase::Answered, request.index,
+                request.by_lease, request.load != 0, set_of({server.id})};
   if (!request.has_answer()) {
-    const auto index = world.member(server.id).requests().read_index(request.ticket);
+    const auto index = timeline.world().member(server.id).requests().read_index(request.ticket);
     if (request.read_in_start == 0 || !index) return;  // it has not arrived yet
     read.index = *index;
     read.phase = !index->is_zero() ? ReadView::Phase::Applying : ReadView::Phase::NeedsIndex;
     if (index->is_zero() && server.read_round) {
       read.phase = ReadView::Phase::Confirming;
       read.index = server.read_round->read_index;
+      read.confirmed = set_of(server.read_round->confirmed);
     }
   }
+  if (read.phase >= ReadView::Phase::Applying && !read.is_of_load && is_leader(server))
+    read.confirmed = confirmers_of(timeline, request, server, read.index);
   server.reads.push_back(read);
 }
 
@@ -84,17 +158,16 @@ void add_snapshot_transfer(const sim::World& world, const MessageView& view, Mem
   receiver.snapshot_transfer = {view.message.from, snapshot.index, received, total, share};
 }
 
-raft::Refusal reason_for(const Frame& frame, const MessageView& view) {
-  const raft::Message& m = view.message;
+}  // namespace
+
+raft::Refusal reason_of_rejection(const Frame& frame, const raft::Message& reply, std::int64_t sent_by_us) {
   for (auto at = frame.rejections.rbegin(); at != frame.rejections.rend(); ++at) {
     const bool replied = at->reason != raft::Refusal::LeaderLease;
-    if (replied && at->voter == m.from && at->candidate == m.to && at->time_us <= view.sent_us)
+    if (replied && at->voter == reply.from && at->candidate == reply.to && at->time_us <= sent_by_us)
       return at->reason;
   }
   return raft::Refusal::None;
 }
-
-}  // namespace
 
 bool is_recent(const Frame& frame, std::int64_t time_us) {
   const std::int64_t timeout_us = frame.cluster ? frame.cluster->shortest_election_us() : kUsualTimeoutUs;
@@ -109,7 +182,7 @@ void add_mechanisms(const lab::Timeline& timeline, Frame& frame) {
     const raft::Message& m = view.message;
     if (m.reject &&
         (m.type == raft::MessageType::MsgVoteResp || m.type == raft::MessageType::MsgPreVoteResp))
-      view.reason = reason_for(frame, view);
+      view.reason = reason_of_rejection(frame, m, view.sent_us);
     if (m.heartbeat && m.type == raft::MessageType::MsgApp) {
       const member::Member& leader = world.member(m.from);
       view.is_probe = leader.running() && leader.node().role() == raft::Role::Leader &&
@@ -130,6 +203,7 @@ void add_mechanisms(const lab::Timeline& timeline, Frame& frame) {
     if (!is_leader(view)) continue;
     view.read_round = raft::oldest_read_round(member.node());
     if (view.read_round) mark_confirmations(view, frame);
+    view.step_down = countdown_of(world, frame, view);
     if (uses_leases(timeline, frame, view.id)) view.lease = lease_of(world, view.id);
   }
   for (const RequestView& view : frame.requests) {
@@ -137,7 +211,7 @@ void add_mechanisms(const lab::Timeline& timeline, Frame& frame) {
         view.status == sim::RequestState::Committed && is_recent(frame, view.done_us);
     if (!view.read || !(view.open || just_answered)) continue;
     const sim::Request& request = world.requests()[static_cast<std::size_t>(view.id - 1)];
-    if (MemberView* server = member_to_fill(frame, request.at)) add_read(world, request, *server);
+    if (MemberView* server = member_to_fill(frame, request.at)) add_read(timeline, request, *server);
   }
 }
 

@@ -42,7 +42,9 @@ void arrange_buttons(Stage& stage) {
   // An image of a run without requests needs no clients.
   const bool has_client = !frame.read_only && !stage.selection.guide.hides_client() &&
                           (has_pointer() || !frame.requests.empty() || !frame.scripted.empty());
-  const float width = (is_small ? 116.0F : 140.0F) * stage.scale();
+  const float width =
+      ((is_small ? 116.0F : 140.0F) + kClientButton * static_cast<float>(count_client_buttons(stage))) *
+      stage.scale();
   // In the rows, their requests pass to the left of the servers.
   if (has_client) stage.client = stage.rows ? row.cut_left(width) : row.cut_right(width);
   stage.client.h = has_client ? std::round(kTouchTarget * stage.scale()) : 0;

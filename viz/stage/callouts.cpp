@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 #include "viz/frame/find.h"
 #include "viz/stage/parts.h"
@@ -25,16 +26,18 @@ struct CalloutStyle {
   bool is_floating =
       false;  // the last resort for harm: in small type, wherever there is room, with the server's name
 };
-constexpr std::array<CalloutStyle, 8> kCalloutStyles{{{false, false, TallyForm::Dots, 0},
+constexpr std::array<CalloutStyle, 9> kCalloutStyles{{{false, false, TallyForm::Dots, 0},
                                                       {false, true, TallyForm::Dots, 20},
                                                       {true, false, TallyForm::FourDots, 30},
                                                       {true, true, TallyForm::Dots, 40},
                                                       {true, true, TallyForm::Bar, 90},
                                                       {true, false, TallyForm::Bar, 90},
                                                       {true, false, TallyForm::None, 190},
+                                                      {true, true, TallyForm::None, 195},
                                                       {true, false, TallyForm::None, 600, true}}};
 // A bar beside the links is better than dots on them, but those are better than a lost row.
 constexpr float kCostOfCuttingLinks = 70;
+constexpr float kCostOfBriefReason = 80;  // more than covering a wall or the links
 constexpr float kCostOfLostRow = 200;
 constexpr float kCostOfLostHarm = 2000;
 
@@ -60,6 +63,12 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
 
 bool has_tally(const Callout& row) { return row.tally.voters.any(); }
 
+// Without such a row, nothing on the stage would explain CheckQuorum or a read.
+bool is_essential(const Callout& row) {
+  return is_read_step(row) || row.kind == Kind::Stale ||
+         (row.kind == Kind::CheckQuorum && row.tone == Tone::Warning);
+}
+
 Pen pen_of_callout(const Stage& stage, const Callout& row) {
   const Theme& theme = stage.ui.theme();
   if (row.tone == Tone::Quiet) return stage.ui.regular(stage.small, theme.muted);
@@ -77,6 +86,24 @@ float steady_width(const Pen& pen, std::string_view text) {
   return text_width(pen, widest);
 }
 
+// Before a row: the tick of a step, or a small copy of the ring that shows a lease.
+void draw_bullet(const Stage& stage, const MemberView& member, const Callout& row, Vec2 at) {
+  ImDrawList* list = stage.ui.list();
+  const Theme& theme = stage.ui.theme();
+  const float r = 0.5F * stage.small;
+  if (row.step == Callout::Step::Done) {
+    list->AddCircleFilled(im(at), r + 1, ink(theme.good));
+    for (const Vec2 point : {Vec2{-0.55F, 0}, {-0.15F, 0.45F}, {0.55F, -0.4F}})
+      list->PathLineTo(im(at + point * r));
+    stroke_path(list, ink(theme.ground), 2);
+    return stage.ui.region(Words(about(row.kind).region) + ".done." + digits(member.id.value()),
+                           box_around(at, {r, r}));
+  }
+  list->AddCircle(im(at), r, ink(is_read_step(row) ? theme.muted : theme.line), 0,
+                  is_read_step(row) ? 1.5F : 3);
+  if (!is_read_step(row) && member.lease) arc(list, at, r, member.lease->share_left(), ink(theme.text), 3);
+}
+
 // Draws nothing if `area` is empty. Returns the size.
 Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& row,
                   const CalloutStyle& style, const Rect& area = {}) {
@@ -88,7 +115,8 @@ Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& r
                    : row.text;
   if (style.is_floating) text = server_name(stage.frame, member.id) + ": " + row.text;
   if (style.is_brief && row.tone == Tone::Harm) text = fitted_lines(pen, text, 12 * stage.small, 3);
-  const Vec2 words{steady_width(pen, text), wrapped_height(pen, 1e6F, text) + 2};
+  const float indent = is_read_step(row) || row.kind == Kind::Lease ? 1.6F * stage.small : 0;
+  const Vec2 words{indent + steady_width(pen, text), wrapped_height(pen, 1e6F, text) + 2};
   // A row keeps a lost entry in its column until another one takes it.
   const bool has_cell = row.kind == Kind::Lost && !style.is_floating &&
                         (!stage.rows || (style.is_in_line && row.tone != Tone::Harm &&
@@ -98,16 +126,20 @@ Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& r
   const Vec2 sign = has_cell       ? Vec2{76 * stage.scale(), cell_height}
                     : row.bar >= 0 ? Vec2{100, kBarHeight}
                                    : size_of_tally(stage, row.tally, style.tally);
-  const Vec2 size = style.is_in_line
-                        ? Vec2{words.x + sign.x + (sign.x > 0 ? kCalloutGap : 0), std::max(words.y, sign.y)}
-                        : Vec2{std::max(words.x, sign.x), words.y + sign.y + (sign.y > 0 ? 2.0F : 0.0F)};
+  const Vec2 size =
+      style.is_in_line
+          ? Vec2{words.x + sign.x + (sign.x > 0 ? kCalloutGap : 0), std::max(words.y, sign.y)}
+          : Vec2{std::max(words.x, indent + sign.x), words.y + sign.y + (sign.y > 0 ? 2.0F : 0.0F)};
   if (area.empty()) return size;
-  const float align = stage.rows ? 0 : 0.5F;
-  const Vec2 text_at = style.is_in_line ? Vec2{area.x, area.center().y - words.y / 2}
-                                        : Vec2{area.x + (area.w - text_width(pen, text)) * align, area.y};
-  const Vec2 sign_at = style.is_in_line ? Vec2{area.right() - sign.x, area.center().y - sign.y / 2}
-                                        : Vec2{area.x + (area.w - sign.x) * align, area.bottom() - sign.y};
-  draw_wrapped(ui.list(), pen, text_at + Vec2{0, 1}, 1e6F, text);
+  const float align = stage.rows || is_read_step(row) ? 0 : 0.5F;
+  const Vec2 text_at = style.is_in_line
+                           ? Vec2{area.x, area.center().y - words.y / 2}
+                           : Vec2{area.x + (area.w - indent - text_width(pen, text)) * align, area.y};
+  const Vec2 sign_at = style.is_in_line
+                           ? Vec2{area.right() - sign.x, area.center().y - sign.y / 2}
+                           : Vec2{area.x + indent + (area.w - sign.x) * align, area.bottom() - sign.y};
+  draw_wrapped(ui.list(), pen, text_at + Vec2{indent, 1}, 1e6F, text);
+  if (indent > 0) draw_bullet(stage, member, row, text_at + Vec2{0.6F * stage.small, words.y / 2});
   const Rgb color = row.tone == Tone::Question || member.status.soft_state.role == raft::Role::PreCandidate
                         ? ui.theme().muted
                         : term_fill(member.status.hard_state.term);
@@ -183,7 +215,9 @@ bool is_nearest_server(const Stage& stage, std::size_t member, const Rect& box) 
                       [&](Vec2 other) { return distance_to(other, box) - stage.radius < own - 1; });
 }
 
-// Beside the server on the outside of the ring, or next to its plate. Then all around it.
+// Beside the server on the outside of the ring, or next to its plate. Then all around it. The walls around an
+// isolated server leave little room, so essential rows may cross them.
+template <bool kMayCrossWall>
 Passing<Rect> places_in_ring(const Stage& stage, std::size_t member, Vec2 size) {
   const Vec2 at = stage.at[member];
   const StatePlaces& state = stage.states[member];
@@ -212,14 +246,15 @@ Passing<Rect> places_in_ring(const Stage& stage, std::size_t member, Vec2 size) 
   for (const Vec2 center : centers) {
     const Rect box = stage.placer.inside(box_around(center, size + Vec2{12, 4})).inset(6, 2);
     // Behind a wall or nearer to another server, it would seem to be about that one.
-    if (region_at(stage, box.center()) == region_at(stage, at) && is_nearest_server(stage, member, box))
+    if ((kMayCrossWall || region_at(stage, box.center()) == region_at(stage, at)) &&
+        is_nearest_server(stage, member, box))
       places.push_back(box);
   }
   return places;
 }
 
 // On a grid around the server, the nearest first.
-Passing<Rect> floating_places(const Stage& stage, std::size_t member, Vec2 size) {
+Passing<Rect> places_on_grid(const Stage& stage, std::size_t member, Vec2 size) {
   constexpr int kSteps = 14;
   const Vec2 at = stage.rows ? stage.matrix.row_of(member).center() : stage.at[member];
   Passing<Rect> places;
@@ -230,9 +265,15 @@ Passing<Rect> floating_places(const Stage& stage, std::size_t member, Vec2 size)
             at + Vec2{24 * static_cast<float>(x), 12 * static_cast<float>(y)} * stage.scale(), size)));
     }
   }
+  return places;
+}
+
+Passing<Rect> floating_places(const Stage& stage, std::size_t member, Vec2 size) {
+  Passing<Rect> places = places_on_grid(stage, member, size);
   if (!stage.rows)
-    std::erase_if(places,
-                  [&](const Rect& box) { return region_at(stage, box.center()) != region_at(stage, at); });
+    std::erase_if(places, [&](const Rect& box) {
+      return region_at(stage, box.center()) != region_at(stage, stage.at[member]);
+    });
   return places;
 }
 
@@ -249,10 +290,13 @@ void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, La
   const CalloutStyle& style = kCalloutStyles.at(form.style);
   const auto shown = std::span(panel.rows).first(form.rows);
   const bool counts = std::any_of(shown.begin(), shown.end(), has_tally);
-  float cost = style.cost;
+  const bool explains = std::any_of(shown.begin(), shown.end(), is_essential);
+  float cost = style.cost + (explains && style.is_brief && !stage.rows ? kCostOfBriefReason : 0);
   for (const Callout& lost : std::span(panel.rows).subspan(form.rows))
-    cost += lost.tone == Tone::Harm ? kCostOfLostHarm : kCostOfLostRow;
-  auto* places = stage.rows ? places_in_row : places_in_ring;
+    cost += lost.tone == Tone::Harm ? kCostOfLostHarm
+            : is_essential(lost)    ? 4 * kCostOfLostRow
+                                    : kCostOfLostRow;
+  auto* places = stage.rows ? places_in_row : explains ? places_in_ring<true> : places_in_ring<false>;
   float step = stage.rows ? 3 : 12;
   if (stage.rows && counts) places = tally_places_in_row;
   if (style.is_floating) {
@@ -264,6 +308,13 @@ void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, La
     request.candidates.push_back({box, cost + (hides ? kCostOfCuttingLinks : 0), panel.forms.size() - 1});
     cost += step;
   }
+  if (!explains || stage.rows || form.rows != panel.rows.size() || style.tally != TallyForm::None ||
+      style.is_floating)
+    return;
+  for (const Rect& box : places_on_grid(stage, panel.member, size))
+    request.candidates.push_back({box,
+                                  style.cost + kCostOfLostRow + distance_to(stage.at[panel.member], box),
+                                  panel.forms.size() - 1});
 }
 
 void request_callouts(Stage& stage, CalloutPanel& panel) {
@@ -280,7 +331,7 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
   for (std::size_t index = 0; index < kCalloutStyles.size(); ++index) {
     const CalloutStyle& style = kCalloutStyles.at(index);
     if ((style.is_in_line && !stage.rows) || (style.is_floating && first.tone != Tone::Harm)) continue;
-    if (!counts &&
+    if (!counts && std::none_of(panel.rows.begin(), panel.rows.end(), is_essential) &&
         (style.tally == TallyForm::Bar || (style.tally == TallyForm::None && !style.is_floating)))
       continue;
     Vec2 size;
@@ -297,24 +348,81 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
   panel.handle = stage.placer.request(std::move(request));
 }
 
+// Low rows on a phone have no free line, so the essential callouts and their tally take that of the server's words.
+void move_to_line_of_words(Stage& stage, CalloutPanel& panel) {
+  Rect& words = stage.states[panel.member].words;
+  if (!stage.rows || words.empty() || words.x + 8 < stage.matrix.row_of(panel.member).x ||
+      stage.matrix.below >= 1.5F * stage.font ||
+      std::none_of(panel.rows.begin(), panel.rows.end(), is_essential) ||
+      panel.rows.front().tone == Tone::Harm)
+    return;
+  const auto moves = [](const Callout& row) { return is_essential(row) || has_tally(row); };
+  CalloutPanel moved{panel.member, {}};
+  std::copy_if(panel.rows.begin(), panel.rows.end(), std::back_inserter(moved.rows), moves);
+  std::erase_if(panel.rows, moves);
+  moved.line = {words.x, words.y, stage.area.right() - words.x, words.h};
+  stage.placer.reserve(moved.line);
+  words = {};
+  stage.callouts.push_back(std::move(moved));
+}
+
+// A line to the server, if the block is behind a wall or nearer to another one.
+void draw_tether(const Stage& stage, std::size_t member, const Rect& box) {
+  const Vec2 at = stage.at[member];
+  if (region_at(stage, box.center()) == region_at(stage, at) && is_nearest_server(stage, member, box))
+    return;
+  draw_stage_line(stage, std::array{nearest_in(box, at), at}, {ink(stage.ui.theme().muted), 1});
+  outline(stage.ui.list(), box.inset(-2, -1), ink(stage.ui.theme().muted, 0.6F), kCorner);
+  stage.ui.region("tether." + digits(stage.frame.members[member].id.value()), box);
+}
+
+void draw_in_line_of_words(const Stage& stage, const CalloutPanel& panel) {
+  constexpr CalloutStyle kStyle{true, true, TallyForm::None, 0};
+  const MemberView& member = stage.frame.members[panel.member];
+  Rect rest = panel.line;
+  for (const Callout& row : panel.rows) {
+    const float width = flow_callout(stage, member, row, kStyle).x;
+    if (width > rest.w) return;
+    flow_callout(stage, member, row, kStyle, rest.cut_left(width));
+    rest.cut_left(kCalloutGap / 2);
+  }
+}
+
 }  // namespace
 
 void lay_out_callouts(Stage& stage) {
   for (std::size_t i = 0; i < stage.at.size() && stage.arrival >= 1; ++i) {
     CalloutPanel panel{i, callouts_on_stage(stage, stage.frame.members[i])};
+    move_to_line_of_words(stage, panel);
     if (panel.rows.empty()) continue;
     request_callouts(stage, panel);
     stage.callouts.push_back(std::move(panel));
   }
 }
 
+bool has_dropped(const Stage& stage, std::size_t member, Callout::Kind kind) {
+  return std::any_of(stage.callouts.begin(), stage.callouts.end(), [&](const CalloutPanel& panel) {
+    if (panel.member != member || !panel.line.empty()) return false;
+    const Candidate& placed = stage.placer.placed(panel.handle);
+    const auto lost =
+        std::span(panel.rows).subspan(placed.box.empty() ? 0 : panel.forms.at(placed.form).rows);
+    return std::any_of(lost.begin(), lost.end(), [&](const Callout& row) { return row.kind == kind; });
+  });
+}
+
 void draw_callouts(const Stage& stage) {
   for (const CalloutPanel& panel : stage.callouts) {
     const MemberView& member = stage.frame.members[panel.member];
+    const Faded faded(stage.ui, stage.strength_of(member));
+    if (!panel.line.empty()) {
+      draw_in_line_of_words(stage, panel);
+      continue;
+    }
     const Candidate& placed = stage.placer.placed(panel.handle);
     if (placed.box.empty()) continue;
-    const Faded faded(stage.ui, stage.strength_of(member));
     stage.ui.region("callouts." + digits(member.id.value()), placed.box);
+    if (!stage.rows && std::any_of(panel.rows.begin(), panel.rows.end(), is_essential))
+      draw_tether(stage, panel.member, placed.box);
     const CalloutPanel::Form& form = panel.forms.at(placed.form);
     const CalloutStyle& style = kCalloutStyles.at(form.style);
     Rect rest = placed.box;

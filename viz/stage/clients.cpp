@@ -4,6 +4,7 @@
 
 #include "base/encoding.h"
 #include "viz/actions/acts.h"
+#include "viz/actions/site_acts.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
@@ -43,9 +44,14 @@ struct ClientWords {
   bool is_bad = false;
 };
 
-ClientWords words_of_box(const Frame& frame, const RequestView* request) {
+ClientWords words_of_box(const Stage& stage, const RequestView* request) {
+  const Frame& frame = stage.frame;
+  const int buttons = count_client_buttons(stage);
+  if (request == nullptr && buttons == 1) return {"Client", "Write"};
   if (request == nullptr)
-    return {"Client", !has_pointer() ? "idle" : is_touched() ? "tap to write" : "click to write"};
+    return {"Client", !has_pointer() || buttons > 0 ? "idle"
+                      : is_touched()                ? "tap to write"
+                                                    : "click to write"};
   const Words what = request_in_short(*request);
   const std::size_t waiting = count_waiting(frame);
   const auto other = std::find_if(frame.requests.begin(), frame.requests.end(),
@@ -63,8 +69,36 @@ ClientWords words_of_box(const Frame& frame, const RequestView* request) {
             true};
   if (request->stale)
     return {"Client: stale read", Words(request->value) + ", not " + request->missed, true};
+  if (buttons == 1) return {request->read ? Words("read ") + request->value : "done: " + what, "Write"};
   if (request->read) return {"Client read", Words(request->value)};
   return {"Client: done", what};
+}
+
+// Without its buttons.
+Rect box_of_client(const Stage& stage) {
+  Rect box = stage.client;
+  box.cut_right(kClientButton * box.h / kTouchTarget * static_cast<float>(count_client_buttons(stage)));
+  return box;
+}
+
+void press_client_buttons(const Stage& stage, CommandSink& commands) {
+  const int buttons = count_client_buttons(stage);
+  Rect rest = stage.client;
+  rest.cut_left(box_of_client(stage).w);
+  const float width = rest.w / static_cast<float>(std::max(1, buttons));
+  const auto is_pressed = [&](const char* name, const char* label, const char* tooltip) {
+    Rect box = rest.cut_left(width);
+    box.cut_left(2);
+    const bool pressed = stage.ui.button(box, {name, "", tooltip, "", Icon::None, Button::Style::Plain});
+    stage.ui.call(label);
+    draw_text(stage.ui.list(), stage.ui.semibold(stage.small, stage.ui.theme().text), box.center(), label,
+              Align::Center);
+    return pressed;
+  };
+  if (buttons > 1 && is_pressed("stage.write", "Write", text::kClient))
+    commands.act(next_put(stage.frame, raft::kNone));
+  if (buttons > 0 && is_pressed("stage.read", "Read", text::kRead))
+    commands.act(next_read(stage.frame, raft::kNone));
 }
 
 // The decision's arrow takes its place.
@@ -90,11 +124,15 @@ Vec2 place_of_request(const Stage& stage, std::size_t member) {
   const Curve& way = stage.route_from_client(member).curve;
   const StatePlaces& state = stage.states[member];
   const Rect cells = bounds_of(stage.cell_of(member, state.first), stage.cell_of(member, state.last));
+  const Rect touched = stage.client.inset(-kTouchTarget / 2 - 1, -kTouchTarget / 2 - 1);
   for (const float share : {0.72F, 0.6F, 0.48F, 0.36F, 0.24F, 0.12F}) {
     const Rect box = box_around(way.at(share), {16, 16});
-    if (stage.rows || (!overlap(state.words, box) && !overlap(cells, box))) return box.center();
+    if (stage.rows ||
+        (!overlap(state.words, box) && !overlap(cells, box) && !touched.contains(box.center())))
+      return box.center();
   }
-  return {way.at(0.72F).x, bounds_of(state.words, cells).y - 8};
+  const Vec2 at{way.at(0.72F).x, bounds_of(state.words, cells).y - 8};
+  return touched.contains(at) ? Vec2{touched.x, at.y} : at;
 }
 
 }  // namespace
@@ -181,15 +219,25 @@ void draw_requests(const Stage& stage, const Hovered& hovered) {
   }
 }
 
+int count_client_buttons(const Stage& stage) {
+  const Guidance& guide = stage.selection.guide;
+  if (!has_pointer() || guide.plain || guide.is_answer() || stage.frame.player != raft::kNone) return 0;
+  constexpr float kMinForRead = 600;  // px; beside a chart, the buttons for servers need the room
+  constexpr float kMinForBoth = 700;
+  if (!stage.ui.narrow() && stage.area.w < kMinForRead) return 0;
+  return stage.ui.narrow() || stage.area.w < kMinForBoth || sites_in(stage.frame) != nullptr ? 1 : 2;
+}
+
 Item client_item(const Stage& stage, CommandSink& commands) {
   if (stage.client.empty() || stage.selection.guide.hides_client()) return {};
-  const Item it = stage.ui.item("client", stage.client);
+  const Item it = stage.ui.item("client", box_of_client(stage));
   stage.ui.call("Write");
   const RequestView* shown = shown_request(stage);
   stage.ui.tooltip(shown == nullptr ? Words(text::kClient)
                                     : Words(shown->text) + ": " + shown->state + ". " + text::kClient,
                    "P");
   if (it.clicked) commands.act(next_put(stage.frame, raft::kNone));
+  press_client_buttons(stage, commands);
   return it;
 }
 
@@ -198,7 +246,7 @@ bool shows_client(const Stage& stage) {
   if ((has_pointer() && !stage.selection.guide.round) || !stage.sites.empty()) return true;
   // In an image, the box is not a control, so it is shown only if it counts.
   const RequestView* shown = shown_request(stage);
-  return shown != nullptr && (words_of_box(stage.frame, shown).is_bad || strength_of_clients(stage) == 1 ||
+  return shown != nullptr && (words_of_box(stage, shown).is_bad || strength_of_clients(stage) == 1 ||
                               stage.selection.guide.is_answer());
 }
 
@@ -207,14 +255,15 @@ void draw_client(const Stage& stage, const Item& item) {
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
-  const Rect box = stage.client;
+  const Rect box = box_of_client(stage);
   const RequestView* shown = shown_request(stage);
-  const ClientWords words = words_of_box(stage.frame, shown);
+  const ClientWords words = words_of_box(stage, shown);
   const Faded faded(ui, words.is_bad || item.hovered ? 1 : strength_of_clients(stage));
   fill(list, box, ink(item.hovered ? theme.hover : theme.raised), 10);
   outline(list, box, ink(words.is_bad ? theme.bad : theme.line), 10, words.is_bad ? 2.0F : 1.0F);
   const Pen title = ui.regular(stage.small, words.is_bad ? theme.bad : theme.muted);
-  const Pen state = ui.semibold(stage.small, shown == nullptr ? theme.accent : theme.text);
+  const Pen state = ui.semibold(
+      stage.small, shown == nullptr && count_client_buttons(stage) == 0 ? theme.accent : theme.text);
   const float step = box.h * 0.2F;
   draw_text(list, title, box.center() - Vec2{0, step}, fitted(title, words.title, box.w - 4),
             Align::Center);

@@ -45,10 +45,7 @@ ServerShape shape_of(const MemberView& member, Standing standing) {
 }
 
 void draw_timer(Ui& ui, const MemberView& member, const ServerShape& shape, Vec2 at, float r) {
-  if (member.lease) {
-    const auto length_us = static_cast<float>(std::max<std::int64_t>(1, member.lease->length_us));
-    draw_lease_ring(ui, at, r, static_cast<float>(member.lease->left_us) / length_us);
-  }
+  if (member.lease) draw_lease_ring(ui, at, r, member.lease->share_left());
   const bool runs = !shape.learner && !shape.outside && member.process != Process::Crashed &&
                     member.status.soft_state.role != raft::Role::Leader;
   if (runs && member.known.timer)

@@ -170,6 +170,9 @@ Words label_of_arrived(const Stage& stage, const DecisionMark& mark) {
                         digits(message.term.value())
                   : label_of(stage.frame,
                              {.message = message,
+                              .reason = message.type == raft::MessageType::MsgPreVoteResp
+                                            ? reason_of_rejection(stage.frame, message, mark.time_us)
+                                            : raft::Refusal::None,
                               .is_probe = message.heartbeat && !mark.comparison.empty(),
                               .confirms_read =
                                   mark.counted == Counted::Read && mark.tally.voters.any() &&

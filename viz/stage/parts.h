@@ -139,6 +139,7 @@ struct CalloutPanel {
   };
   Passing<Form> forms{};  // by Candidate::form
   LabelPlacer::Handle handle = 0;
+  Rect line{};  // if not empty, it has no handle, and stands here in place of the server's words
 };
 
 // An entry that a log has lost, below its index in the rows.
@@ -331,6 +332,9 @@ Vec2 message_at(const Stage& stage, const MessageView& message);  // one of the 
 // clients.cpp
 void lay_out_requests(Stage& stage);
 void draw_requests(const Stage& stage, const Hovered& hovered);
+// The right part of `client` holds these. A small stage has only Read, because the box itself writes.
+int count_client_buttons(const Stage& stage);
+inline constexpr float kClientButton = 46;  // px of width, with its gap
 Item client_item(const Stage& stage, CommandSink& commands);
 bool shows_client(const Stage& stage);
 void draw_client(const Stage& stage, const Item& item);
@@ -349,6 +353,7 @@ void hint_of_site(const Stage& stage, const SiteBox& site);
 void lay_out_pointers(Stage& stage);
 void draw_pointers(const Stage& stage);
 void lay_out_callouts(Stage& stage);
+bool has_dropped(const Stage& stage, std::size_t member, Callout::Kind kind);  // for lack of room
 void draw_callouts(const Stage& stage);
 // A named dot for each voter, in one line or in lines of four, or a bar. From seven voters on, every form is a bar.
 enum class TallyForm : std::uint8_t { None, Dots, FourDots, Bar };

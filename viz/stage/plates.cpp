@@ -58,6 +58,10 @@ void draw_state_words(const Stage& stage, std::size_t i) {
   if (stage.has_name_beside(i) || (stage.rows && name.size() > kShortName)) role = name + " " + role;
   Words term = term_in_words(stage, member, true);
   const bool has_changed = term != term_in_words(stage, member, false);
+  if (has_dropped(stage, i, Callout::Kind::Asking)) {
+    term = "term stays " + digits(member.status.hard_state.term.value());
+    ui.region("asking." + digits(member.id.value()), box);
+  }
   const Rgb color = member.process == Process::Crashed ? theme.bad : theme.text;
   ui.region("note." + digits(member.id.value()), box);
   if (box.h >= 2.2F * stage.font) {

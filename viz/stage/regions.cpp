@@ -61,6 +61,40 @@ RegionLabel label_of(const Stage& stage, const IslandRegion& region) {
   return label_of_region(stage.frame, stage.frame.islands.at(region.island));
 }
 
+bool can_send(const Stage& stage, int from, int to) {
+  return std::any_of(stage.frame.links.begin(), stage.frame.links.end(), [&](const LinkView& link) {
+    return !link.cut && stage.island[stage.index_of(link.from)] == from &&
+           stage.island[stage.index_of(link.to)] == to;
+  });
+}
+
+// The side that messages still reach, if they cross the border in one direction only.
+std::optional<int> receiving_side(const Stage& stage, const Border& cut) {
+  const bool forward = can_send(stage, cut.group_a, cut.group_b);
+  if (forward == can_send(stage, cut.group_b, cut.group_a)) return std::nullopt;
+  return forward ? cut.group_b : cut.group_a;
+}
+
+// Arrows through the border, in the direction that is open.
+void draw_open_direction(const Stage& stage, const Border& cut, int receiver) {
+  constexpr float kPitch = 64;  // px
+  constexpr float kReach = 13;
+  float along = kPitch / 2;
+  for (std::size_t i = 1; i < cut.line.size(); ++i) {
+    const Vec2 way = cut.line[i] - cut.line[i - 1];
+    for (; along < length(way); along += kPitch) {
+      const Vec2 at = cut.line[i - 1] + normalised(way) * along;
+      Vec2 across = left_of(normalised(way)) * kReach;
+      const IslandRegion* region = region_at(stage, at + across * 0.25F);
+      if (region == nullptr || !stage.placer.is_free(box_around(at, {kReach, 2 * kReach}))) continue;
+      if (static_cast<int>(region->island) != receiver) across = across * -1;
+      draw_stage_line(stage, std::array{at - across, at + across}, {ink(stage.ui.theme().warning), 2, 9});
+      stage.ui.region("open_direction", box_around(at, {kReach, kReach}));
+    }
+    along -= length(way);
+  }
+}
+
 // Near an end of the wall, where no message passes.
 void add_heal_places(const Stage& stage, const Polyline& line, Vec2 size, std::size_t form,
                      LabelRequest& request) {
@@ -93,8 +127,15 @@ void label_region(Stage& stage, const IslandRegion& region, const char* name) {
       &*std::find_if(stage.kept.regions.begin(), stage.kept.regions.end(), is_same) == &region;
   // The first rounds of Invent Raft have no majorities to count.
   const bool counts = !stage.selection.guide.round || !stage.selection.guide.round->timers;
+  const bool is_one_way =
+      std::any_of(stage.kept.cuts.begin(), stage.kept.cuts.end(), [&](const Border& cut) {
+        const auto island = static_cast<int>(region.island);
+        return (cut.group_a == island || cut.group_b == island) && receiving_side(stage, cut);
+      });
   const Words title =
-      is_first ? (counts ? label.title : Words("cut off"))
+      is_first ? (!counts      ? Words("cut off")
+                  : is_one_way ? "one-way cut, " + label.title
+                               : label.title)
                : "same side as " + server_name(stage.frame, stage.frame.islands[region.island].front());
   const bool is_aside =
       stage.decision != nullptr && stage.decision->is_current && stage.decision->server != raft::kNone;
@@ -194,8 +235,14 @@ void draw_walls(const Stage& stage, const Hovered& hovered) {
         button.empty() ? mix(cut.line[cut.line.size() - 2], cut.line.back(), 0.5F) : button.center();
     const std::array opened{cut.line.front() + Vec2{stage.matrix.lane, 0}, cut.line.back()};
     ui.reachable("cut." + digits(i), box_around(middle, {8, 8}), reach_of(stage, kCutRadius));
+    const std::optional<int> receiver = receiving_side(stage, cut);
     draw_stage_line(stage, is_passed(stage, cut) ? opened : std::span<const Vec2>(cut.line),
-                    {ink(ui.theme().bad), hovered.cut == &cut ? 3.0F : 2.0F, 0, true});
+                    {receiver ? ink(ui.theme().warning, 0.5F) : ink(ui.theme().bad),
+                     hovered.cut == &cut ? 3.0F
+                     : receiver          ? 1.0F
+                                         : 2.0F,
+                     0, !receiver});
+    if (receiver) draw_open_direction(stage, cut, *receiver);
     if (button.empty()) continue;
     ui.region("heal." + digits(i), button);
     fill(ui.list(), button, ink(hovered.cut == &cut ? ui.theme().hover : ui.theme().raised), kCorner);

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <functional>
 
+#include "base/text.h"
 #include "screen.h"
 #include "support/test.h"
 #include "viz/actions/offers.h"
+#include "viz/actions/search_results.h"
 #include "viz/frame/find.h"
 #include "viz/frame/log_past.h"
 #include "viz/frame/marks/callouts.h"
@@ -102,11 +104,25 @@ TEST_SUITE("mechanisms") {
     MechanismScreen screen(five_servers(R"(, "pre_vote": true)", ""));
     screen.find_label("pre-vote?");
     EXPECT(screen.shows("1 of 5 pre-votes"));
-    screen.select(screen.frame().messages.front().message.from);
-    EXPECT(screen.shows("only asking"));
+    EXPECT(screen.shows("term stays 0"));
     const raft::Message& question = screen.frame().messages.front().message;
     REQUIRE(question.term == raft::Term(1));
     EXPECT(color_of_message(dark_theme(), question) != term_fill(question.term));
+  }
+
+  TEST_CASE("a refused pre-vote has its reason at the voter, for as long as the asker waits") {
+    MechanismScreen screen("partial_partition_mended");
+    screen.find([](const Frame& now) { return standing_refusal(now, now.members[1]) != nullptr; });
+    for (int i = 0; i < 10; ++i) {
+      EXPECT(screen.words_in("ignores.2") == "ignores S1: still hears S3\n");
+      EXPECT(screen.words_in("asking.1") == "term stays 1\n");
+      screen.app().seek(screen.frame().time_us + 30'000);
+      screen.draw(2);
+    }
+    MechanismScreen behind("impatient_with_prevote");
+    const MemberView& voter = behind.find_server(
+        [&](const MemberView& m) { return standing_refusal(behind.frame(), m) != nullptr; });
+    EXPECT(behind.row("ignores", voter) == "refuses: S3's log is behind\n");
   }
 
   TEST_CASE("a rejected vote says why") {
@@ -151,34 +167,127 @@ TEST_SUITE("mechanisms") {
     EXPECT_FALSE(label_of_region(frame, frame.islands[0]).is_stuck);
   }
 
-  TEST_CASE("CheckQuorum shows who has been heard, and the time left") {
+  TEST_CASE("a leader without a majority shows its tally and its countdown, with nothing selected") {
     MechanismScreen screen("leader_checks_quorum");
-    const MemberView& leader = screen.find_server([](const MemberView& m) {
-      const auto heard = [&](const raft::ProgressView& peer) {
-        return peer.id != m.id && peer.recent_active;
-      };
-      return m.leads_minority && std::none_of(m.status.progress.begin(), m.status.progress.end(), heard);
-    });
-    EXPECT_FALSE(screen.shows("CheckQuorum"));
-    const raft::NodeId id = leader.id;
-    const std::int64_t left_us = leader.timer_left_us;
-    screen.select(id);
-    EXPECT(screen.row("check_quorum", *find_member(screen.frame(), id)) ==
-           "CheckQuorum in " + std::to_string((left_us + 999) / 1000) + " ms\n");
-    EXPECT(screen.row("heard", *find_member(screen.frame(), id)).starts_with("1 of 3 replied"));
+    const MemberView& leader = screen.find_server([](const MemberView& m) { return m.leads_minority; });
+    REQUIRE(leader.step_down.has_value());
+    const std::int64_t left_us = leader.step_down.value_or(StepDownCountdown{}).left_us;
+    EXPECT(screen.row("check_quorum", leader) ==
+           "CheckQuorum: steps down in " + std::to_string((left_us + 999) / 1000) + " ms\n");
+    EXPECT(screen.row("heard", leader).starts_with("1 of 3 still reply"));
+    screen.find([](const Frame& now) { return !is_leader(now.members.front()); });
+    EXPECT(screen.words_in("check_quorum.1") == "no majority: steps down\n");
+  }
+
+  TEST_CASE("the countdown ends when the leader steps down, whenever its majority was lost") {
+    for (int at_ms = 1000; at_ms < 1320; at_ms += 7) {
+      for (const char* fault : {"crash", "isolate"}) {
+        INFO(fault, " at ", at_ms, " ms");
+        std::string actions = R"({"at": "1ms", "do": "timeout", "node": "S1"})";
+        for (const char* node : {"S3", "S4", "S5"})
+          actions +=
+              base::text(R"(, {"at_ms": )", at_ms, R"(, "do": ")", fault, R"(", "node": ")", node, "\"}");
+        lab::Timeline timeline(
+            lab::parse_scenario("t.json", five_servers(R"(, "check_quorum": true)", actions)).value());
+        timeline.run_until(at_ms * 1000 + 1);
+        const StepDownCountdown said =
+            build_frame(timeline).members.front().step_down.value_or(StepDownCountdown{});
+        const std::int64_t end_us = timeline.now_us() + said.left_us;
+        const auto leads = [&] {
+          return timeline.world().member(raft::NodeId(1)).node().role() == raft::Role::Leader;
+        };
+        timeline.run_until(end_us - 1);
+        EXPECT((leads() || said.may_be_sooner));
+        timeline.run_until(end_us + 1);
+        EXPECT_FALSE(leads());
+      }
+    }
+  }
+
+  TEST_CASE("a cut in one direction is not drawn as a wall") {
+    const std::string cuts =
+        R"({"at": "1ms", "do": "timeout", "node": "S1"}, {"at": "1s", "do": "isolate", "node": "S1"},
+                                {"at": "1010ms", "do": "heal", "from": "S1", "to": "S2"})";
+    MechanismScreen screen(five_servers("", cuts));
+    screen.find([](const Frame& now) { return now.islands.size() == 2; });
+    EXPECT_FALSE(screen.has("open_direction"));
+    screen.find([](const Frame& now) { return now.time_us > 1'010'000; });
+    EXPECT(screen.has("open_direction"));
+    EXPECT(screen.words_in("one_way.1") == "can send, but not receive\n");
+  }
+
+  TEST_CASE("a read that waits behind a write has the tally") {
+    MechanismScreen screen(
+        five_servers(R"(, "check_quorum": false)", R"({"at": "1ms", "do": "timeout", "node": "S1"},
+      {"at": "1s", "do": "isolate", "node": "S1"}, {"at": "1s", "do": "put", "key": "x", "value": "8", "through": "S1"},
+      {"at": "1010ms", "do": "read", "key": "x", "through": "S1"})"));
+    const MemberView& leader =
+        screen.find_server([](const MemberView& m) { return m.read_round.has_value(); });
+    EXPECT(screen.row("read", leader).starts_with("1 of 5 confirm the leader"));
+    EXPECT_FALSE(screen.has("copies.1"));
   }
 
   TEST_CASE("a ReadIndex round is counted, and the client gets the value") {
-    MechanismScreen screen(five_servers("", R"({"at": "2s", "do": "put", "key": "x", "value": "8"},
+    MechanismScreen screen(five_servers("", R"({"at": "1ms", "do": "timeout", "node": "S1"},
+                                               {"at": "2s", "do": "put", "key": "x", "value": "8"},
                                                {"at": "3s", "do": "read", "key": "x"})"));
     const MemberView& leader =
         screen.find_server([](const MemberView& m) { return m.read_round.has_value(); });
     EXPECT(screen.row("read", leader) == "1 of 5 confirm the leader\nS1\nS2\nS3\nS4\nS5\n");
+    const std::string id = std::to_string(leader.id.value());
+    const auto ticks = [&] {
+      return base::text(int{screen.has("read_note.done." + id)}, int{screen.has("read.done." + id)},
+                        int{screen.has("read_apply.done." + id)});
+    };
+    EXPECT(screen.row("read_note", leader) == "ReadIndex: note commit index 2\n");
+    EXPECT(screen.row("read_apply", leader) == "wait until 2 is applied\n");
+    EXPECT(ticks() == "100");
     screen.find_label("still leader?");
     EXPECT(screen.shows("still leader?"));
+    screen.find([](const Frame& now) { return !current_leader(now)->read_round; }, 100);
+    EXPECT(screen.shows("3 of 5 confirm the leader"));
     screen.find([](const Frame& now) { return !now.requests.back().open; });
-    EXPECT(screen.shows("ReadIndex 2 confirmed"));
+    EXPECT(ticks() == "111");
     EXPECT(screen.words_in("client") == "Client read\nx=8\n");
+  }
+
+  TEST_CASE("the client offers Write and Read, and a search for readindex offers that read first") {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+      MechanismScreen screen(five_servers("", ""));
+      screen.resize(size);
+      screen.draw(3);
+      EXPECT(screen.has("stage.add_server"));
+      screen.click(size.x > 500 ? "stage.write" : "client");
+      screen.click("stage.read");
+      REQUIRE(screen.frame().requests.size() == 2);
+      EXPECT(screen.frame().requests.front().text == "write x=1");
+      EXPECT(screen.frame().requests.back().text == "read x (ReadIndex)");
+      Chrome chrome;
+      chrome.settings.kind = SettingsAccess::Kind::All;
+      const std::vector<PaletteLine> lines = palette_lines(screen.frame(), chrome, {});
+      EXPECT(search_results(lines, "readindex", SearchPurpose::Command, chrome, {}).all.at(0).line.name ==
+             "client.read");
+    }
+  }
+
+  TEST_CASE("a phone with seven servers has room for a read's steps and the countdown, whoever leads") {
+    for (int run = 0; run < 8; ++run) {
+      const auto seat = static_cast<std::size_t>(run / 2);
+      const std::string id = std::to_string(seat + 1);
+      INFO("S", id, std::string(run % 2 == 0 ? " in the ring" : " in the rows"));
+      MechanismScreen screen(base::text(
+          R"({"raftarium": 8, "title": "T", "duration": "3s", "cluster": {"members": 7}, "actions": [)",
+          R"({"at": "1ms", "do": "timeout", "node": "S)", id, R"("},
+             {"at": "500ms", "do": "read", "key": "x", "through": "leader"},
+             {"at": "1s", "do": "isolate", "node": "leader"}]})"));
+      screen.resize({390, 844});
+      screen.app().workbench().selection().stage.rows = run % 2 == 1;
+      screen.app().seek(500'000);
+      screen.find([&](const Frame& now) { return now.members[seat].read_round.has_value(); }, 500);
+      EXPECT((screen.has("read_note." + id) && screen.has("read." + id) && screen.has("read_apply." + id)));
+      screen.find([&](const Frame& now) { return now.members[seat].leads_minority; });
+      EXPECT((screen.has("heard." + id) && screen.has("check_quorum." + id)));
+    }
   }
 
   TEST_CASE("a stale value is marked at the client") {
@@ -189,6 +298,9 @@ TEST_SUITE("mechanisms") {
     });
     EXPECT(screen.words_in("client").starts_with("Client: stale read\n"));
     EXPECT(screen.shows("local read"));
+    EXPECT(screen.words_in("stale.1") == "stale read: x=1, should be x=2\n");
+    for (const lab::StoryLine& line : screen.frame().story)
+      EXPECT(line.why.find("may be stale") == std::string::npos);
   }
 
   TEST_CASE("a lease drains once the leader is cut off, and ends when the core's does") {

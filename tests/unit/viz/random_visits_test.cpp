@@ -16,6 +16,7 @@
 #include "support/test.h"
 #include "viz/actions/acts.h"
 #include "viz/frame/find.h"
+#include "viz/frame/marks/focus.h"
 
 namespace raftarium::viz {
 namespace {
@@ -71,7 +72,7 @@ const std::vector<CaptionClaim> kCaptionClaims{
     {"S# restarts",
      [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).process == Process::Running; }},
     {"# waiting", [](const Frame& f, ClaimNumbers n) { return count_waiting(f) == n[0]; }},
-    {"read k# (linearizable) returns",  // of a load, whose requests get a summary
+    {"read k# (ReadIndex) returns",  // of a load, whose requests get a summary
      [](const Frame& f, ClaimNumbers) { return count_waiting(f) == 0; }},
 };
 
@@ -102,6 +103,8 @@ class Visit {
       screen_.draw(2);
       screen_.click("card.leave");
     }
+    // Two visits in three have PreVote and CheckQuorum.
+    if (seed % 3 != 0) screen_.app().steer(cmd::ChangeSettings{"pre_vote=true\ncheck_quorum=true"});
     screen_.app().set_playing(true);
     screen_.draw(2);
     watch(6);
@@ -126,6 +129,8 @@ class Visit {
     std::deque<double> colour_changes_s;
     std::deque<double> term_changes_s;
     double shows_loss_until_s = 0;
+    std::int64_t steps_down_us = 0;  // as its countdown has promised; 0: it has none
+    double read_done_s = -1;         // since when all steps of its read are ticked; negative: they are not
   };
   struct Awaited {
     std::string words;
@@ -219,9 +224,23 @@ class Visit {
     forget_expectations();
   }
 
+  // The follower then asks for votes, which the others refuse while they hear the leader.
+  void cut_one_link() {
+    sim::Command cut = about(sim::Command::Kind::Cut, leader_or_any());
+    cut.peer = raft::NodeId(cut.node.value() % screen_.frame().members.size() + 1);
+    act_and_watch(cut, 10);
+    act_and_watch(about(sim::Command::Kind::HealAll, raft::kNone), 0);
+  }
+
   void gesture() {
-    const std::size_t choice = below(14);
-    if (choice >= 12) {
+    const std::size_t choice = below(18);
+    if (choice >= 16) {
+      trace("> Read");
+      screen_.quick_click("stage.read");
+      watch(8);
+    } else if (choice >= 14) {
+      cut_one_link();
+    } else if (choice >= 12) {
       write_on_both_sides();
     } else if (choice < 3) {
       use_server(leader_or_any());
@@ -241,7 +260,11 @@ class Visit {
     gesture_s_ = now_s_;
     awaited_.clear();
     buttons_.reset();
-    for (Seen& one : seen_) one.shows_loss_until_s = 0;
+    for (Seen& one : seen_) {
+      one.shows_loss_until_s = 0;
+      one.steps_down_us = 0;
+      one.read_done_s = -1;
+    }
   }
 
   void watch(double seconds) {
@@ -337,6 +360,50 @@ class Visit {
       report("an overwritten entry is not drawn", "S" + id);
   }
 
+  // While time stands still at another server's step, the stage shows only that.
+  void check_mechanisms(const MemberView& member, Seen& seen) {
+    const Frame& frame = screen_.frame();
+    const std::string id = base::text(member.id.value());
+    const auto has = [&](const char* row) { return screen_.has(row + ("." + id)); };
+    const bool is_still = frame.focus->decision != nullptr && frame.focus->time_us == frame.time_us;
+    // Servers may be changing seats, and the bar of a clicked server may cover labels.
+    const bool is_settled = now_s_ - gesture_s_ > 1.1 && !is_still && !screen_.has("offer.more");
+    const auto expect = [&](bool is_due, const char* row, const char* fault) {
+      if (is_due && is_settled && !has(row)) report(fault, "S" + id);
+    };
+    const bool runs = member.process == Process::Running;
+    expect(runs && member.status.soft_state.role == raft::Role::PreCandidate && !has("stale"), "asking",
+           "a pre-vote does not say that the term stays");
+    const auto is_its_refusal = [&](const lab::VoteRejection& one) {
+      return one.voter == member.id && one.reason == raft::Refusal::LeaderLease &&
+             frame.time_us - one.time_us < 1000;
+    };
+    expect(member.status.soft_state.leader != raft::kNone &&
+               std::any_of(frame.rejections.begin(), frame.rejections.end(), is_its_refusal),
+           "ignores", "a refusal has no reason");
+    expect(runs && member.checks_quorum && member.leads_minority, "check_quorum",
+           "a leader has no countdown");
+    if (is_automatic() && member.step_down && frame.time_us > seen.steps_down_us && seen.steps_down_us != 0)
+      report("a leader outlasts its countdown", "S" + id);
+    if (seen.steps_down_us == 0 || !member.step_down)
+      seen.steps_down_us =
+          member.step_down && now_s_ - gesture_s_ > 1.1 ? frame.time_us + member.step_down->left_us : 0;
+    const auto is_confirming = [](const ReadView& read) {
+      return !read.is_of_load && read.phase == ReadView::Phase::Confirming;
+    };
+    expect(std::any_of(member.reads.begin(), member.reads.end(), is_confirming), "read_apply",
+           "a read does not show its steps");
+    if (has("read_apply.done")) {
+      if (seen.read_done_s < 0) seen.read_done_s = now_s_;
+    } else if (const double since_s = std::exchange(seen.read_done_s, -1);
+               since_s > gesture_s_ + 1.1 && now_s_ - since_s < 1.5 && is_automatic() && is_settled) {
+      report("a read's steps are gone too soon", "S" + id);
+    }
+    if (frame.focus->kind == Focus::Kind::StaleRead && frame.focus->server == member.id &&
+        now_s_ - gesture_s_ > 1.1 && !has("stale"))
+      report("a stale read is not called stale at its server", "S" + id);
+  }
+
   void check_servers() {
     const Frame& frame = screen_.frame();
     seen_.resize(frame.members.size());
@@ -362,6 +429,7 @@ class Visit {
       seen.role = role;
       seen.commit = commit;
       check_losses(member, seen);
+      check_mechanisms(member, seen);
     }
   }
 

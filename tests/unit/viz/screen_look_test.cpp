@@ -265,7 +265,8 @@ TEST_SUITE("look") {
     EXPECT(screen.frame().time_us == 3'005'000);
   }
 
-  TEST_CASE("callouts stay on their side of a wall, and cover no member, no client and no other callout") {
+  TEST_CASE(
+      "callouts stay on their side of a wall or have a tether, and cover no member, client or callout") {
     std::size_t seen = 0;
     for (const char* scenario : {"split_brain", "leader_checks_quorum", "leader_without_quorum",
                                  "lease_read_slow_clock", "nemesis"}) {
@@ -288,6 +289,7 @@ TEST_SUITE("look") {
             for (const Rect& other : others) EXPECT_FALSE(overlap(box, other));
             others.push_back(box);
             ++seen;
+            if (screen.has("tether." + id)) continue;
             for (const Border& cut : screen.app().ui().kept<StageKept>().cuts)
               EXPECT_MESSAGE(
                   crossings(cut.line, box.center(), screen.region("member." + id).center()) % 2 == 0, "S",
@@ -438,7 +440,7 @@ TEST_SUITE("look") {
       for (const char* id : {"3", "4"}) {
         const Rect what = screen.region(std::string("request.what.") + id);
         const Rect state = screen.region(std::string("request.state.") + id);
-        EXPECT(what.w > 100);
+        EXPECT(what.w > 80);  // all of "read x (local)"
         EXPECT_FALSE(overlap(what, state));
       }
     }

@@ -8,6 +8,7 @@
 #include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
 #include "viz/frame/health.h"
+#include "viz/frame/marks/focus.h"
 #include "viz/frame/message_words.h"
 #include "viz/frame/stored_log.h"
 
@@ -21,15 +22,21 @@ constexpr std::array<CalloutKind, static_cast<std::size_t>(Kind::Annotation) + 1
     {Kind::You, "you", CalloutShown::Always},
     {Kind::Harm, "harm", CalloutShown::Always},
     {Kind::Lost, "lost", CalloutShown::Always},
+    {Kind::Stale, "stale", CalloutShown::Always},
     {Kind::Differs, "differs", CalloutShown::Always},
     {Kind::Tag, "tag", CalloutShown::Always},
     {Kind::ChangedRule, "your_rule", CalloutShown::InFocus},
     {Kind::YourDecision, "your_decision", CalloutShown::InFocus},
     {Kind::Incoming, "incoming", CalloutShown::Always},
     {Kind::Votes, "votes", CalloutShown::InFocus},
+    {Kind::Asking, "asking", CalloutShown::Always},
+    {Kind::Ignores, "ignores", CalloutShown::InFocus},
     {Kind::Copies, "copies", CalloutShown::InFocus},
+    {Kind::ReadNote, "read_note", CalloutShown::InFocus},
     {Kind::Read, "read", CalloutShown::InFocus},
+    {Kind::ReadApply, "read_apply", CalloutShown::InFocus},
     {Kind::Heard, "heard", CalloutShown::InFocus},
+    {Kind::CheckQuorum, "check_quorum", CalloutShown::InFocus},
     {Kind::OldTerm, "old_term", CalloutShown::InFocus},
     {Kind::Vote, "vote", CalloutShown::Always},
     {Kind::Fields, "fields", CalloutShown::Always},
@@ -38,9 +45,7 @@ constexpr std::array<CalloutKind, static_cast<std::size_t>(Kind::Annotation) + 1
     {Kind::Sync, "sync", CalloutShown::InFocus},
     {Kind::Troubles, "troubles", CalloutShown::InFocus},
     {Kind::Handover, "handover", CalloutShown::InFocus},
-    {Kind::Lease, "lease", CalloutShown::InFocus},
-    {Kind::CheckQuorum, "check_quorum", CalloutShown::OnDemand},
-    {Kind::Ignores, "ignores", CalloutShown::InFocus},
+    {Kind::Lease, "lease", CalloutShown::Always},
     {Kind::OneWay, "one_way", CalloutShown::Always},
     {Kind::Slow, "slow", CalloutShown::Always},
     {Kind::Fault, "fault", CalloutShown::Always},
@@ -48,7 +53,6 @@ constexpr std::array<CalloutKind, static_cast<std::size_t>(Kind::Annotation) + 1
     {Kind::Learner, "learner", CalloutShown::InFocus},
     {Kind::Saved, "saved", CalloutShown::Always},
     {Kind::OwnVote, "own_vote", CalloutShown::OnDemand},
-    {Kind::Asking, "asking", CalloutShown::OnDemand},
     {Kind::Joint, "joint", CalloutShown::OnDemand},
     {Kind::Half, "half", CalloutShown::OnDemand},
     {Kind::Annotation, "caption", CalloutShown::Always},
@@ -70,6 +74,15 @@ const raft::ProgressView* progress_on(const MemberView& leader, raft::NodeId pee
   return nullptr;
 }
 
+// Of the reads that are not part of a load: the oldest one that waits, or else the last one. Null if there is none.
+const ReadView* followed_read(const MemberView& member) {
+  const ReadView* found = nullptr;
+  for (const ReadView& read : member.reads) {
+    if (!read.is_of_load && (found == nullptr || found->phase == ReadView::Phase::Answered)) found = &read;
+  }
+  return found;
+}
+
 // Collects the rows of one server.
 class CalloutList {
  public:
@@ -87,12 +100,18 @@ class CalloutList {
               : Callout{Kind::YourDecision, "your decision", "", Tone::Warning});
     }
     add_snapshot();
-    add_election();
+    if (!add_stale_read() && !member_.step_down) add_election();
+    // The stage has room for one tally, and takes the first.
+    const bool follows_read =
+        std::any_of(frame_.members.begin(), frame_.members.end(),
+                    [](const MemberView& one) { return followed_read(one) != nullptr; });
+    if (follows_read) add_read();
     if (is_leader(member_)) add_write();
-    add_read();
+    if (!follows_read) add_read();
     add_sync();
     if (is_leader(member_)) add_leadership();
-    add_ignored_candidate();
+    add_step_down();
+    add_refusal();
     add_membership();
     add_faults();
     return std::move(rows_);
@@ -153,9 +172,7 @@ class CalloutList {
     if (!asks && member_.sync_ends_us != 0 && !granted(member_.id))
       rows_.push_back(
           {Kind::OwnVote, "its own vote counts after fsync", "own vote not synced", Tone::Quiet});
-    if (asks)
-      rows_.push_back({Kind::Asking, "only asking: term stays " + digits(status_.hard_state.term.value()),
-                       "only asking", Tone::Quiet});
+    if (asks) rows_.push_back({Kind::Asking, "term stays " + digits(status_.hard_state.term.value())});
   }
 
   void add_write() {
@@ -194,39 +211,71 @@ class CalloutList {
     }
   }
 
-  void add_read() {
-    if (const auto& round = member_.read_round) {
-      const auto confirmed = [&](raft::NodeId id) { return contains(round->confirmed, id); };
-      add_count(Counted::Read, "confirm the leader", confirmed);
-      return;
+  // Dissertation §6.4.
+  void add_read_steps(const ReadView& read) {
+    using Phase = ReadView::Phase;
+    const auto add_step = [&](Callout row, Phase done) {
+      row.step = read.phase >= done ? Callout::Step::Done : Callout::Step::Open;
+      rows_.push_back(std::move(row));
+    };
+    const bool leads = is_leader(member_);
+    const bool has_index = read.phase != Phase::NeedsIndex;
+    const Words index = has_index ? digits(read.index.value()) : Words("?");
+    const Words note = has_index ? (leads ? "note commit index " : "leader's commit index ") + index
+                                 : Words(leads ? "first commit in this term" : "ask the leader");
+    add_step({Kind::ReadNote, "ReadIndex: " + note, "ReadIndex " + index}, Phase::Confirming);
+    const auto has_confirmed = [&](raft::NodeId id) {
+      return read.confirmed[static_cast<std::size_t>(id.value())];
+    };
+    Callout confirm{Kind::Read, "a majority confirms the leader", "majority"};
+    if (leads && (read.phase < Phase::Applying || share_of(status_.conf_state, has_confirmed).decides())) {
+      confirm =
+          count_callout(Counted::Read, tally_of(status_.conf_state, has_confirmed), "confirm the leader");
+      if (confirm.tally.old_voters.none())
+        confirm.brief = in_words(confirm.tally.share(confirm.tally.voters)) + " confirm";
     }
-    if (member_.reads.empty()) return;
-    const auto waiting = std::find_if(member_.reads.begin(), member_.reads.end(), [](const ReadView& read) {
-      return read.phase != ReadView::Phase::Answered;
-    });
-    const ReadView& read = waiting != member_.reads.end() ? *waiting : member_.reads.back();
-    const Words index = digits(read.index.value());
-    if (read.phase == ReadView::Phase::Applying) {
-      rows_.push_back(
-          {Kind::Read,
-           "read waits to apply " + index + " (applied " + digits(status_.applied.value()) + ")",
-           "read waits for " + index});
-    } else if (read.phase != ReadView::Phase::Answered) {
-      rows_.push_back({Kind::Read,
-                       is_leader(member_) ? "read waits for a commit in this term"
-                                          : "read waits for the leader's index",
-                       "read waits"});
-    } else if (read.mode == member::ReadMode::Serializable) {
+    add_step(std::move(confirm), Phase::Applying);
+    add_step({Kind::ReadApply, "wait until " + (has_index ? index : Words("it")) + " is applied", "apply"},
+             Phase::Answered);
+  }
+
+  // A load has too many reads to follow, so only its rounds are counted.
+  void add_read() {
+    const ReadView* read = followed_read(member_);
+    if (read == nullptr) {
+      const auto& round = member_.read_round;
+      if (round)
+        add_count(Counted::Read, "confirm the leader",
+                  [&](raft::NodeId id) { return contains(round->confirmed, id); });
+    } else if (read->mode == member::ReadMode::Serializable) {
       rows_.push_back({Kind::Read, "local read: nobody was asked", "local read", Tone::Warning});
-    } else if (read.by_lease) {
+    } else if (read->by_lease && read->phase != ReadView::Phase::Confirming) {
       rows_.push_back({Kind::Read,
                        is_leader(member_) ? "lease read: nobody was asked" : "read on the leader's lease",
                        "lease read"});
-    } else if (frame_.cluster->bugs.contains(raft::Bug::ReadWithoutQuorum)) {
+    } else if (frame_.cluster->bugs.contains(raft::Bug::ReadWithoutQuorum) &&
+               read->phase >= ReadView::Phase::Applying) {
       rows_.push_back({Kind::Read, "answered: no majority was asked", "unconfirmed", Tone::Warning});
     } else {
-      rows_.push_back({Kind::Read, "ReadIndex " + index + " confirmed", "read confirmed"});
+      add_read_steps(*read);
     }
+  }
+
+  // Returns false if there is none to tell of.
+  bool add_stale_read() {
+    const Focus* focus = frame_.focus.get();
+    const bool is_loaded = frame_.clock && focus != nullptr && focus->kind == Focus::Kind::Load;
+    const auto read =
+        std::find_if(frame_.requests.rbegin(), frame_.requests.rend(), [&](const RequestView& one) {
+          return one.stale && one.node == member_.id && !is_loaded &&
+                 (is_recent(frame_, one.done_us) || (focus != nullptr && focus->request == one.id));
+        });
+    if (read == frame_.requests.rend()) return false;
+    const Words right =
+        read->missed.starts_with("delete ") ? Words("no ") + read->key : Words(read->missed);
+    rows_.push_back({Kind::Stale, Words("stale read: ") + read->value + ", should be " + right,
+                     Words("stale: ") + read->value + ", not " + right, Tone::Harm});
+    return true;
   }
 
   void add_sync() {
@@ -250,7 +299,7 @@ class CalloutList {
 
   void add_leadership() {
     // During a partition its region says so. The row names its subject, or it would seem to continue the one above.
-    if (member_.leads_minority && frame_.islands.size() < 2)
+    if (member_.leads_minority && frame_.islands.size() < 2 && !member_.step_down)
       rows_.push_back(
           counts_majorities(frame_)
               ? Callout{Kind::Troubles, "the leader cannot reach a majority", "no majority", Tone::Warning}
@@ -272,30 +321,47 @@ class CalloutList {
   }
 
   void add_check_quorum() {
-    const bool matters = member_.leads_minority || (choice_.is_selected && !choice_.basics);
-    if (!member_.checks_quorum || !member_.known.timer || status_.progress.size() < 2 || !matters) return;
-    const auto heard = [&](raft::NodeId id) {
+    if (!member_.checks_quorum || !member_.known.timer || status_.progress.size() < 2) return;
+    const auto in_ms = [](std::int64_t left_us) { return text::duration((left_us + 999) / 1000 * 1000); };
+    if (const auto& countdown = member_.step_down) {
+      add_count(Counted::Heard, "still reply",
+                [&](raft::NodeId id) { return countdown->replying[static_cast<std::size_t>(id.value())]; });
+      const Words when =
+          (countdown->may_be_sooner ? "steps down within " : "steps down in ") + in_ms(countdown->left_us);
+      return rows_.push_back({Kind::CheckQuorum, "CheckQuorum: " + when, when, Tone::Warning});
+    }
+    if (!choice_.is_selected || choice_.basics) return;
+    rows_.push_back(
+        {Kind::CheckQuorum, "CheckQuorum in " + in_ms(member_.timer_left_us), "CheckQuorum", Tone::Quiet});
+    add_count(Counted::Heard, title_of_check_quorum(status_), [&](raft::NodeId id) {
       const raft::ProgressView* peer = progress_on(member_, id);
       return id == member_.id || (peer != nullptr && peer->recent_active);
-    };
-    const Tone tone = counted_by(frame_, member_).decides() ? Tone::Quiet : Tone::Warning;
-    const Words left = text::duration((member_.timer_left_us + 999) / 1000 * 1000);
-    rows_.push_back({Kind::CheckQuorum, "CheckQuorum in " + left, "CheckQuorum", tone});
-    if (choice_.is_selected) add_count(Counted::Heard, title_of_check_quorum(status_), heard);
+    });
   }
 
-  void add_ignored_candidate() {
-    for (auto at = frame_.rejections.rbegin();
-         at != frame_.rejections.rend() && is_recent(frame_, at->time_us); ++at) {
-      if (at->voter != member_.id || at->reason != raft::Refusal::LeaderLease) continue;
-      const raft::NodeId leader = status_.soft_state.leader;
-      if (leader == raft::kNone || leader == at->candidate) break;  // it no longer would
-      const Words ignored = "ignores " + server_name(frame_, at->candidate);
-      rows_.push_back({Kind::Ignores,
-                       ignored + (is_leader(member_) ? ", as the leader" : ": a leader may be alive"),
-                       ignored});
-      break;
-    }
+  // A voter that steps down and keeps its term has failed a quorum check.
+  void add_step_down() {
+    const Focus* focus = frame_.focus.get();
+    if (focus != nullptr && focus->kind == Focus::Kind::StepDown && focus->server == member_.id &&
+        focus->term == status_.hard_state.term && status_.soft_state.role == raft::Role::Follower &&
+        status_.conf_state.has_voter(member_.id))
+      rows_.push_back({Kind::CheckQuorum, kStepsDownAlone, "no majority", Tone::Warning});
+  }
+
+  void add_refusal() {
+    const lab::VoteRejection* refusal = standing_refusal(frame_, member_);
+    if (refusal == nullptr) return;
+    const Words asker = server_name(frame_, refusal->candidate);
+    if (refusal->reason == raft::Refusal::LogBehind)
+      return rows_.push_back(
+          {Kind::Ignores, "refuses: " + asker + "'s log is behind", asker + " is behind"});
+    const raft::NodeId leader = status_.soft_state.leader;
+    const MemberView* heard = find_member(frame_, leader);
+    const bool is_alive = heard != nullptr && is_leader(*heard) && reaches(frame_, member_.id, leader);
+    const Words why = leader == member_.id
+                          ? Words("still leads")
+                          : (is_alive ? "still hears " : "just heard ") + server_name(frame_, leader);
+    rows_.push_back({Kind::Ignores, "ignores " + asker + ": " + why, why});
   }
 
   // Names the badges.
@@ -357,6 +423,29 @@ Passing<Callout> callouts_of(const Frame& frame, const MemberView& member, const
   Passing<Callout> rows;
   if (member.id == frame.player) rows.push_back({Kind::You, "you", "", Callout::Tone::Player});
   return rows;
+}
+
+const lab::VoteRejection* standing_refusal(const Frame& frame, const MemberView& voter) {
+  constexpr int kMaxAge = 4;  // election timeouts; it stays in sight from one attempt to the next
+  const raft::Status& own = voter.status;
+  for (auto at = frame.rejections.rbegin();
+       at != frame.rejections.rend() && voter.process == Process::Running; ++at) {
+    if (frame.time_us - at->time_us > kMaxAge * frame.cluster->shortest_election_us()) break;
+    const MemberView* asker = at->voter == voter.id ? find_member(frame, at->candidate) : nullptr;
+    if (asker == nullptr) continue;
+    const raft::Status& theirs = asker->status;
+    const bool waits =
+        asker->process == Process::Running && theirs.soft_state.role == raft::Role::PreCandidate &&
+        !contains(theirs.votes_granted, voter.id) && !find_link(frame, asker->id, voter.id)->cut;
+    const bool has_leader = own.soft_state.leader != raft::kNone && own.soft_state.leader != asker->id &&
+                            own.election_elapsed_ticks < frame.cluster->of(voter.id).election_ticks;
+    if (at->reason == raft::Refusal::LeaderLease && has_leader && (waits || is_recent(frame, at->time_us)))
+      return &*at;
+    if (at->reason == raft::Refusal::LogBehind && waits &&
+        std::pair(theirs.last_term, theirs.last_index) < std::pair(own.last_term, own.last_index))
+      return &*at;
+  }
+  return nullptr;
 }
 
 const CalloutKind& about(Callout::Kind kind) { return kCalloutKinds.at(static_cast<std::size_t>(kind)); }

@@ -13,15 +13,21 @@ struct Callout {
     You,
     Harm,
     Lost,
+    Stale,
     Differs,
     Tag,
     ChangedRule,
     YourDecision,
     Incoming,
     Votes,
+    Asking,
+    Ignores,
     Copies,
+    ReadNote,
     Read,
+    ReadApply,
     Heard,
+    CheckQuorum,
     OldTerm,
     Vote,
     Fields,
@@ -31,8 +37,6 @@ struct Callout {
     Troubles,
     Handover,
     Lease,
-    CheckQuorum,
-    Ignores,
     OneWay,
     Slow,
     Fault,
@@ -40,20 +44,24 @@ struct Callout {
     Learner,
     Saved,
     OwnVote,
-    Asking,
     Joint,
     Half,
     Annotation
   };
   // The dots of a Normal tally have the colour of the server's term. A Question changes no term, so it has none.
   enum class Tone : std::uint8_t { Normal, Question, Quiet, Warning, Harm, Player };
+  // The steps of a read are rows that are ticked when they are done.
+  enum class Step : std::uint8_t { None, Open, Done };
   Kind kind = Kind::Tag;
   Words text{};
   Words brief{};  // for a crowded stage; empty: the text
   Tone tone = Tone::Normal;
   Tally tally{};
   double bar = -1;  // progress, 0..1; negative: no bar
+  Step step = Step::None;
 };
+inline bool is_read_step(const Callout& row) { return row.step != Callout::Step::None; }
+inline constexpr const char* kStepsDownAlone = "no majority: steps down";
 
 // When the stage shows a kind of callout. It always does for the selected server.
 enum class CalloutShown : std::uint8_t {
@@ -79,6 +87,9 @@ struct CalloutChoice {
 Passing<Callout> callouts_of(const Frame& frame, const MemberView& member, const CalloutChoice& choice);
 // "3 of 5 votes". `what` follows the numbers, which each half of a joint configuration has for itself.
 Callout count_callout(Counted counted, const Tally& tally, const Words& what);
+
+// The voter's latest refusal, while its reason still holds and its asker still waits. Null if there is none.
+const lab::VoteRejection* standing_refusal(const Frame& frame, const MemberView& voter);
 
 // "2 of 5, needs 3". `half`: of the tally's voters.
 Words count_in_words(const Frame& frame, const Tally& tally, const ServerSet& half);

@@ -139,7 +139,8 @@ std::string title_of_tally(const ReplayedStep& step, const raft::Decision& count
   if (count.rule == raft::Rule::CheckQuorum) {
     const sim::World& now = step.timeline.world();
     const bool has_stopped = std::any_of(count.counted.begin(), count.counted.end(), [&](raft::NodeId id) {
-      return contains(now.members(), id) && now.process(id) != sim::ProcessState::Running;
+      return id != mark.server && contains(now.members(), id) &&
+             (now.process(id) != sim::ProcessState::Running || !now.network().connected(id, mark.server));
     });
     title = title_of_check_quorum(before);
     if (has_stopped) title.insert(0, "had ");

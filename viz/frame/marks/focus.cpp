@@ -25,7 +25,7 @@ constexpr std::array<FocusKind, static_cast<std::size_t>(Focus::Kind::Violation)
     {Focus::Kind::Action, Lasts::Moment, 2, 0},
     {Focus::Kind::Request, Lasts::UntilDone, 2, 0, true},
     {Focus::Kind::Retry, Lasts::UntilDone, 2, 0, true},
-    {Focus::Kind::Reply, Lasts::Moment, 2, 0, true},
+    {Focus::Kind::Reply, Lasts::Moment, 3, 2, true},
     {Focus::Kind::Commit, Lasts::Moment, 2, 1.2, true},
     {Focus::Kind::PreVote, Lasts::UntilDone, 2, 0, true},
     {Focus::Kind::Election, Lasts::UntilDone, 2, 0, true},

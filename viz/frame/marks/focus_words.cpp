@@ -153,6 +153,24 @@ Words terms_since(const Focus& focus, const Frame& frame, const ServerSet& serve
   return "terms " + digits(focus.first_term.value()) + " to " + digits(last.value()) + ".";
 }
 
+// Empty unless voters refuse the pre-votes of the focus's only server.
+Words why_term_stays(const Focus& focus, const Frame& frame) {
+  const MemberView* asker = find_member(frame, focus.server);
+  if (!focus.is_pre_vote || asker == nullptr || focus.servers != set_of({focus.server})) return {};
+  for (const raft::Refusal reason : {raft::Refusal::LeaderLease, raft::Refusal::LogBehind}) {
+    const ServerSet voters = servers_where(frame, [&](const MemberView& one) {
+      const lab::VoteRejection* refusal = standing_refusal(frame, one);
+      return refusal != nullptr && refusal->candidate == focus.server && refusal->reason == reason;
+    });
+    if (voters.none()) continue;
+    return "Its term stays " + term_of_server(*asker) + ": " + list_of_servers(frame, voters) +
+           (reason == raft::Refusal::LeaderLease ? " still" : "") +
+           (voters.count() == 1 ? " has" : " have") +
+           (reason == raft::Refusal::LeaderLease ? " a leader." : " a more up-to-date log.");
+  }
+  return {};
+}
+
 Caption caption_of_campaigns(const Focus& focus, const Frame& frame) {
   const bool is_one = focus.servers.count() == 1;
   const auto first = std::find_if(frame.members.begin(), frame.members.end(), [&](const MemberView& one) {
@@ -354,6 +372,7 @@ bool is_current(const Focus& focus, const Frame& frame) {
 
 Caption caption_of(const Focus& focus, const Frame& frame) {
   Caption caption = words_of_focus(focus, frame);
+  if (Words why = why_term_stays(focus, frame); !why.empty()) caption.why = std::move(why);
   if (!focus.also.empty()) caption.why = Words(focus.also);
   caption.citation = focus.citation;
   if (focus.kind >= Focus::Kind::StaleRead) caption.tone = Caption::Tone::Harm;

@@ -9,6 +9,7 @@
 #include "lab/telling/vote_grounds.h"
 #include "sim/placeholders.h"
 #include "viz/frame/entry_words.h"
+#include "viz/frame/marks/callouts.h"
 #include "viz/frame/marks/step.h"
 
 namespace raftarium::viz {
@@ -97,6 +98,8 @@ void refine_election(const raft::Decision& decision, const DecisionMark& mark,
         one.why = base::text("It has no majority: it needs the ", vote, "s of {q} servers.");
       }
       if (!decision.taken && follows) one = {"{n} gives up.", "Too many have rejected it.", {}, "gives up"};
+      if (!decision.taken && follows && decision.rule == raft::Rule::CountPreVotes)
+        one.tag += base::text(": term stays ", decision.term);
       break;
     case raft::Rule::StaleReply:
       if (decision.peer == decision.node)
@@ -332,7 +335,8 @@ const char* tag_of_new_role(const ReplayedStep& step, const DecisionMark& mark) 
   if (mark.change->before.soft_state.role == raft::Role::Candidate &&
       step.find(raft::Rule::CandidateYields) != nullptr)
     return "gives up";
-  if (has_led(mark) && mark.change->after.soft_state.role != raft::Role::Leader) return "steps down";
+  if (has_led(mark) && mark.change->after.soft_state.role != raft::Role::Leader)
+    return step.find(raft::Rule::CheckQuorum) != nullptr ? kStepsDownAlone : "steps down";
   const bool campaigns =
       step.find(raft::Rule::StartElection) != nullptr || step.find(raft::Rule::StartPreVote) != nullptr;
   return campaigns && step.message == nullptr ? "times out" : "";
