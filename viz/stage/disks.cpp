@@ -264,9 +264,12 @@ float foot_disk_height(const Stage& stage) { return 54 * stage.scale(); }
 
 void arrange_foot_disk(Stage& stage) {
   const Frame& frame = stage.frame;
-  const bool has_chosen = stage.selection.chosen && find_member(frame, stage.selection.member) != nullptr;
+  const MemberView* notable = find_member(frame, frame.notable_disk);
+  const bool is_news =
+      notable != nullptr && (notable->storage.crash != nullptr || notable->storage.tears_next_write);
+  const bool has_chosen = stage.selection.chosen && stage.selection.member != raft::kNone;
   const raft::NodeId shown =
-      has_chosen || frame.notable_disk == raft::kNone ? stage.selection.member : frame.notable_disk;
+      notable == nullptr || (has_chosen && !is_news) ? stage.selection.member : notable->id;
   const float width = std::min(stage.area.w - 16, 520 * stage.scale());
   const float height = foot_disk_height(stage) - 8;
   stage.foot_disk = {stage.area.center().x - width / 2, stage.area.bottom() - height - 4, width, height};

@@ -17,6 +17,7 @@
 #include "viz/actions/acts.h"
 #include "viz/frame/find.h"
 #include "viz/frame/marks/focus.h"
+#include "viz/frame/stored_log.h"
 
 namespace raftarium::viz {
 namespace {
@@ -129,6 +130,7 @@ class Visit {
     std::deque<double> colour_changes_s;
     std::deque<double> term_changes_s;
     double shows_loss_until_s = 0;
+    bool is_torn = false;
     std::int64_t steps_down_us = 0;  // as its countdown has promised; 0: it has none
     double read_done_s = -1;         // since when all steps of its read are ticked; negative: they are not
   };
@@ -232,9 +234,20 @@ class Visit {
     act_and_watch(about(sim::Command::Kind::HealAll, raft::kNone), 0);
   }
 
+  void tear_write() {
+    const raft::NodeId id = any_server();
+    screen_.app().act(about(sim::Command::Kind::TearWrite, id));
+    act_and_watch(next_put(screen_.frame(), raft::kNone), 12);
+    act_and_watch(about(sim::Command::Kind::Restart, id), 5);
+  }
+
   void gesture() {
-    const std::size_t choice = below(18);
-    if (choice >= 16) {
+    const std::size_t choice = below(21);
+    if (choice >= 20) {
+      act_and_watch(about(sim::Command::Kind::Snapshot, leader_or_any()), 4);
+    } else if (choice >= 18) {
+      tear_write();
+    } else if (choice >= 16) {
       trace("> Read");
       screen_.quick_click("stage.read");
       watch(8);
@@ -404,6 +417,19 @@ class Visit {
       report("a stale read is not called stale at its server", "S" + id);
   }
 
+  void check_disk(const MemberView& member, Seen& seen) {
+    const std::string id = base::text(member.id.value());
+    const bool is_torn = member.storage.log != nullptr && member.storage.log->has_torn_tail;
+    if (std::exchange(seen.is_torn, is_torn) != is_torn && is_torn) await("in the middle of a write");
+    if (is_torn && screen_.frame().notable_disk == member.id && !screen_.has("disk.strip." + id))
+      report("a torn disk is not drawn", "S" + id);
+    if (is_torn && screen_.has("disk.strip." + id) && !screen_.has("disk.note." + id))
+      report("a torn record is not called torn", "S" + id);
+    if (!member.snapshot_index.is_zero() && member.process != Process::Crashed &&
+        !screen_.has("snapshot." + id))
+      report("a snapshot is out of view", "S" + id);
+  }
+
   void check_servers() {
     const Frame& frame = screen_.frame();
     seen_.resize(frame.members.size());
@@ -430,6 +456,7 @@ class Visit {
       seen.commit = commit;
       check_losses(member, seen);
       check_mechanisms(member, seen);
+      check_disk(member, seen);
     }
   }
 
