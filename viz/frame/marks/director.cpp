@@ -108,8 +108,10 @@ void Director::read_story(const lab::Timeline& timeline) {
 
 bool Director::may_show_next() const {
   constexpr double kGlimpseS = 0.5;
+  constexpr double kHeadlineS = 1.6;
   return next_->is_by_hand || clock_s_ >= read_s_ ||
-         (is_turning_point(*next_) && !is_turning_point(*shown_) && clock_s_ - shown_s_ >= kGlimpseS);
+         (is_turning_point(*next_) &&
+          clock_s_ - shown_s_ >= (is_turning_point(*shown_) ? kHeadlineS : kGlimpseS));
 }
 
 // If an event has joined the focus that is shown, it gets half the time again.
