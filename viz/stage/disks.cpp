@@ -26,9 +26,10 @@ struct DiskStrip {
   const Rect& whole = stage.states[i].disk;
   bool is_at_foot = stage.foot_disk == whole;
   bool has_two_lines = !stage.rows || is_at_foot;
-  Rect line = {whole.x + kDiskInset, whole.y + kDiskInset, whole.w - 2 * kDiskInset,
-               whole.h - 2 * kDiskInset - (has_two_lines ? stage.small + 2 : 0)};
-  float size = std::min(stage.small, line.h - 1);  // of its type
+  float margin = whole.h < 26 ? 1.5F : kDiskInset;
+  Rect line = {whole.x + kDiskInset, whole.y + margin, whole.w - 2 * kDiskInset,
+               whole.h - 2 * margin - (has_two_lines ? stage.small + 2 : 0)};
+  float size = std::min(stage.small, line.h - 4);  // of its type
 
   // At the foot, the columns are its own, after one for the snapshot.
   raft::Index first_at_foot() const {
@@ -256,7 +257,12 @@ bool shows_disks(const Stage& stage) {
   const auto is_read = [](const MemberView& member) { return member.storage.log != nullptr; };
   const bool is_wanted = stage.selection.guide.details ? stage.asks_for(lab::StageDetail::Disks)
                                                        : frame.notable_disk != raft::kNone;
-  return (view.shows_disks || (is_wanted && !view.hides_disks)) && !frame.members.empty() &&
+  // A low stage needs its room for the harm.
+  constexpr float kLowStage = 300;
+  const auto is_harmed = [](const MemberView& member) { return member.harm.any(); };
+  const bool has_room =
+      stage.area.h >= kLowStage || std::none_of(frame.members.begin(), frame.members.end(), is_harmed);
+  return (view.shows_disks || (is_wanted && has_room && !view.hides_disks)) && !frame.members.empty() &&
          std::all_of(frame.members.begin(), frame.members.end(), is_read);
 }
 

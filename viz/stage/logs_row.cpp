@@ -159,7 +159,10 @@ Rect transfer_bar(const LogRow& row) {
   const std::optional<SnapshotTransfer>& transfer = row.member.snapshot_transfer;
   if (!transfer || transfer->index <= row.member.status.last_index) return {};
   const Rect bar = row.matrix.cells(row.area, row.member.status.last_index + 1, transfer->index);
-  const float from = std::max(bar.x, row.area.x + 4);
+  const raft::Index own = row.member.snapshot_index;
+  const float from =
+      std::max({bar.x, row.area.x + 4,
+                own < row.matrix.first ? 0 : snapshot_block(row.matrix, row.area, own).right() + 3});
   return {from, bar.y, std::max(kMinBar, bar.right() - from), bar.h};
 }
 

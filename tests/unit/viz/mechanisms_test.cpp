@@ -360,7 +360,10 @@ TEST_SUITE("mechanisms") {
                                         R"({"at": "1ms", "do": "timeout", "node": "S1"})"));
     const MemberView& candidate = screen.find_server([](const MemberView& m) { return m.timer_waits; });
     const std::int64_t left_us = candidate.timer_left_us;
-    EXPECT(screen.row("sync", candidate).starts_with("requests wait for fsync"));
+    EXPECT(screen.row("sync", candidate).find("for fsync") != std::string::npos);
+    screen.click("stage.disks");  // without them, there is room for the whole text
+    screen.finish_gliding();
+    EXPECT(screen.row("sync", screen.frame().members.front()).starts_with("requests wait for fsync"));
     EXPECT(screen.frame().story.back().why.ends_with("Its RequestVote waits for the sync."));
     screen.app().seek(45'000);
     EXPECT(screen.frame().messages.empty());

@@ -391,7 +391,9 @@ class Visit {
       return one.voter == member.id && one.reason == raft::Refusal::LeaderLease &&
              frame.time_us - one.time_us < 1000;
     };
+    // With the next tick, the reason may be over.
     expect(member.status.soft_state.leader != raft::kNone &&
+               member.status.election_elapsed_ticks < frame.cluster->election_ticks &&
                std::any_of(frame.rejections.begin(), frame.rejections.end(), is_its_refusal),
            "ignores", "a refusal has no reason");
     expect(runs && member.checks_quorum && member.leads_minority, "check_quorum",
