@@ -90,7 +90,12 @@ void FirstPlay::acted(const sim::Command& command, bool on_new_branch) {
   using Kind = sim::Command::Kind;
   FreePlay::acted(command, on_new_branch);
   if (command.kind == Kind::Put) tried_[kWrite] = true;
-  if (command.kind == Kind::Crash) tried_[kCrash] = true;
+  const std::vector<lab::LeaderTerm>& leaders = timeline().history().leaders;
+  const auto has_ended = [&](const lab::LeaderTerm& one) {
+    return one.until_event == timeline().event_count();
+  };
+  if (command.kind == Kind::Crash && std::any_of(leaders.begin(), leaders.end(), has_ended))
+    tried_[kCrash] = true;
   if (command.kind == Kind::Partition || command.kind == Kind::Isolate) tried_[kSplit] = true;
 }
 
