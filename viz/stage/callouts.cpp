@@ -372,7 +372,7 @@ void draw_tether(const Stage& stage, std::size_t member, const Rect& box) {
   if (region_at(stage, box.center()) == region_at(stage, at) && is_nearest_server(stage, member, box))
     return;
   draw_stage_line(stage, std::array{nearest_in(box, at), at}, {ink(stage.ui.theme().muted), 1});
-  outline(stage.ui.list(), box.inset(-2, -1), ink(stage.ui.theme().muted, 0.6F), kCorner);
+  outline(stage.ui.list(), box.inset(-5, -2), ink(stage.ui.theme().muted, 0.6F), kCorner);
   stage.ui.region("tether." + digits(stage.frame.members[member].id.value()), box);
 }
 

@@ -224,7 +224,8 @@ float end_of_row(const LogRow& row) {
 
 Rect snapshot_block(const LogMatrix& matrix, const Rect& row, raft::Index index) {
   const Rect all = matrix.cells(row, matrix.first, index);
-  const float width = std::min(all.w, std::max(matrix.fold, matrix.column) - matrix.gap());
+  const float width =
+      std::min(all.w, std::max({matrix.fold, matrix.column, 112 * matrix.scale}) - matrix.gap());
   const float x = all.right() - width;
   return {matrix.lane > 0 ? std::max(x, row.x + 4) : x, all.y, width, all.h};
 }
