@@ -89,9 +89,13 @@ std::vector<Offer> disk_offers(const MemberView& member) {
       {"disk.fail_sync", "Fail next fsync", text::kFailSync, fail_next(member.id, storage::DiskOp::Sync)});
   offers.push_back({"disk.fail_write", "Fail next write", text::kFailWrite,
                     fail_next(member.id, storage::DiskOp::Write)});
-  if (member.process == Process::Running)
+  if (member.process == Process::Running) {
     offers.push_back(
         {"disk.snapshot", "Take snapshot", text::kSnapshot, about(CommandKind::Snapshot, member.id)});
+    offers.push_back({"disk.tear_write", "Tear a write",
+                      "A client writes, and this server loses power while it stores the entry.",
+                      about(CommandKind::TearWrite, member.id), true});
+  }
   offers.push_back(
       {"disk.tear", "Power failure", text::kTear, crash(member.id, member::Unsynced::Torn), true});
   offers.push_back(

@@ -113,7 +113,7 @@ constexpr std::array<SearchWords, 20> kSearchWords = {{
     {"tab.disk", "wal write-ahead log storage fsync"},
     {"disk.damage", "wal damage corruption"},
     {"disk.zero", "wal damage corruption"},
-    {"disk.tear", "wal torn write"},
+    {"disk.tear_write", "wal torn write power failure"},
     {"link.set", "jitter delay duplication bandwidth"},
     {"links.set", "jitter delay duplication bandwidth network"},
     {"add_server", "node member membership"},

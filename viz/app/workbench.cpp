@@ -10,6 +10,7 @@
 #include "lab/timeline/corrections.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/present_cluster.h"
+#include "viz/actions/acts.h"
 #include "viz/app/free_play.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/summary.h"
@@ -275,6 +276,7 @@ bool Workbench::carry_out(const sim::Command& command) {
   if (hits_leader && !is_led() && lab::has_staged_timers(timeline().scenario().cluster))
     say("This run's election timers take 10 s or more. To start an election now, choose Time out in a server's menu.",
         false);
+  if (command.kind == Act::TearWrite) carry_out(next_put(screen_.frame(), raft::kNone));
   return true;
 }
 

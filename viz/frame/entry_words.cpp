@@ -38,7 +38,10 @@ Text unpadded(std::string_view text) {
     const char letter = text[at];
     const std::size_t end = std::min(text.find_first_not_of(letter, at), text.size());
     const bool ends_value = end == text.size() || text[end] == ' ' || text[end] == ',' || text[end] == '.';
-    if (ends_value && letter >= 'a' && letter <= 'z' && end - at >= kShortestPadding) {
+    const bool is_padding = letter >= 'a' && letter <= 'z' && end - at >= kShortestPadding;
+    if (is_padding && text.substr(end).starts_with("…")) {
+      if (at == 0 || text[at - 1] == '=') out.append(1, letter);  // the story has cut the rest off
+    } else if (is_padding && ends_value) {
       out.append(at == 0 || text[at - 1] == '=' ? "[" : "[+")
           .append(std::to_string(end - at))
           .append(" B]");

@@ -164,12 +164,25 @@ TEST_SUITE("disks on the stage") {
     EXPECT(screen.says("panel.inspector", "x=8 is torn"));
   }
 
-  TEST_CASE("three gestures tear a write, without a slow disk") {
-    DiskScreen screen(kThree, "", false);
+  TEST_CASE("three gestures tear a write without a slow disk, in a server's menu or in the Disk tab") {
+    for (const auto& [second, third] :
+         {std::pair("offer.more", "menu.disk.tear_write"), {"tab.disk", "act.disk.tear_write"}}) {
+      DiskScreen screen(kThree, "", false);
+      screen.go_to(500);
+      for (const char* region : {"member.2", second, third}) screen.click(region);
+      screen.go_to(700);
+      EXPECT(screen.drawn_records(2).at(2) == "torn");
+    }
+  }
+
+  TEST_CASE("the story leaves out the padding of a long value") {
+    DiskScreen screen(kThree,
+                      base::text(R"(, {"at": "200ms", "do": "put", "key": "x", "value": "2)",
+                                 std::string(900, 'v'), "\"}"),
+                      false);
     screen.go_to(500);
-    for (const char* region : {"member.2", "offer.more", "menu.disk.tear_write"}) screen.click(region);
-    screen.go_to(700);
-    EXPECT(screen.drawn_records(2).at(2) == "torn");
+    EXPECT(screen.says("panel.story", "write x=2"));
+    EXPECT_FALSE(screen.says("panel.story", "vv"));
   }
 
   TEST_CASE("the button Disks shows them; seven servers have one each, and of fifteen one is shown") {

@@ -236,8 +236,7 @@ class Visit {
 
   void tear_write() {
     const raft::NodeId id = any_server();
-    screen_.app().act(about(sim::Command::Kind::TearWrite, id));
-    act_and_watch(next_put(screen_.frame(), raft::kNone), 12);
+    act_and_watch(about(sim::Command::Kind::TearWrite, id), 12);
     act_and_watch(about(sim::Command::Kind::Restart, id), 5);
   }
 

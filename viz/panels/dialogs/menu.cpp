@@ -78,11 +78,11 @@ enum class DiskPart : std::uint8_t { Everyday, Usual, Once, Random };
 void add_disk(const MemberView& member, DiskPart wanted, std::vector<MenuRow>& rows) {
   for (const Offer& offer : disk_offers(member)) {
     const sim::Command::Kind kind = offer.command.kind;
-    const DiskPart part = kind == sim::Command::Kind::Snapshot ? DiskPart::Everyday
-                          : kind == sim::Command::Kind::FailDisk || kind == sim::Command::Kind::Damage
-                              ? DiskPart::Once
-                          : offer.name == "disk.flaky" ? DiskPart::Random
-                                                       : DiskPart::Usual;
+    const DiskPart part =
+        kind == sim::Command::Kind::Snapshot || kind == sim::Command::Kind::TearWrite ? DiskPart::Everyday
+        : kind == sim::Command::Kind::FailDisk || kind == sim::Command::Kind::Damage  ? DiskPart::Once
+        : offer.name == "disk.flaky"                                                  ? DiskPart::Random
+                                                                                      : DiskPart::Usual;
     if (part == wanted) add({offer}, rows);
   }
 }
@@ -98,16 +98,6 @@ void add_acts(const Frame& frame, const MemberView& member, std::vector<MenuRow>
     rows.back().danger = act == Act::Crash;
   }
   add_disk(member, DiskPart::Everyday, rows);
-  if (member.process == Process::Running) {
-    rows.push_back({"disk.tear_write",
-                    "Tear a write",
-                    "A client writes, and this server loses power while it stores the entry.",
-                    "",
-                    {},
-                    {},
-                    true});
-    rows.back().batch = {about(sim::Command::Kind::TearWrite, member.id), next_put(frame, raft::kNone)};
-  }
   if (member.process != Process::Crashed)
     rows.push_back({"ask", "Send request", text::kAsk, "", {}, MenuPage::Ask});
   rows.push_back({"disk", "Disk", text::kDiskMenu, "", {}, MenuPage::Disk});
@@ -187,6 +177,7 @@ Menu menu_of(const Frame& frame, const Selection& selection) {
     case MenuPage::Disk:
       menu.title = "Disk of " + who;
       if (member == nullptr) break;
+      add_disk(*member, DiskPart::Everyday, menu.rows);
       add_disk(*member, DiskPart::Usual, menu.rows);
       menu.rows.push_back({"disk.rare", "Rare faults", text::kChanceMenu, "", {}, MenuPage::DiskRare});
       break;
