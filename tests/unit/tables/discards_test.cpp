@@ -196,7 +196,8 @@ TEST_CASE("an ignored column has only values, harmless remarks and comments") {
       {"index,S1,S2,S3,notes\n1,1,1,1,\n2,1,1,,", "\n3,2,,,"},
       {"index,S1,S2,S3\n1,1,1,1\n2,1,1,\n3,2,,\nnotes,,", ","}};
   for (const auto& [before, after] : tables) {
-    INFO(before);
+    const std::string table(before);
+    INFO(table);
     for (const char* cell : {"x3", "one more", "has a no-op too", "led in 2"})
       EXPECT_MESSAGE(
           table_or_error(base::text(before, cell, after)).find("cannot ignore") != std::string::npos, cell);
