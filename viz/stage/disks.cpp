@@ -26,10 +26,10 @@ struct DiskStrip {
   const Rect& whole = stage.states[i].disk;
   bool is_at_foot = stage.foot_disk == whole;
   bool has_two_lines = !stage.rows || is_at_foot;
-  float margin = whole.h < 26 ? 1.5F : kDiskInset;
+  float margin = whole.h < 26 ? 1 : kDiskInset;
   Rect line = {whole.x + kDiskInset, whole.y + margin, whole.w - 2 * kDiskInset,
                whole.h - 2 * margin - (has_two_lines ? stage.small + 2 : 0)};
-  float size = std::min(stage.small, line.h - 4);  // of its type
+  float size = std::min(stage.small, (line.h - 3.5F) / 1.2F);  // of its type
 
   // At the foot, the columns are its own, after one for the snapshot.
   raft::Index first_at_foot() const {

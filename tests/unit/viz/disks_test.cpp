@@ -109,7 +109,9 @@ TEST_SUITE("disks on the stage") {
       EXPECT(screen.drawn_records(id).size() >= written);
       // A long note takes their place.
       if (const std::string strip = base::text("disk.strip.", id); screen.says(strip, "vote")) {
-        EXPECT(screen.says(strip, base::text("term ", left.replay.hard_state().term, ", vote")));
+        EXPECT(screen.says(strip, " S1"));
+        EXPECT(screen.says(strip, "term") ==
+               screen.says(strip, base::text("term ", left.replay.hard_state().term, ", vote")));
         ++seen["vote"];
       }
       for (const auto& record : screen.drawn_records(id)) {

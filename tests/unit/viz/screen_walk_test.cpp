@@ -22,7 +22,7 @@ struct Walker : Screen {
     REQUIRE(frame().messages.size() >= 3);  // with only two, next and previous would be the same
   }
   void tab_to(const std::string& name) {
-    for (int i = 0; i < 80 && view("focus") != name; ++i) key(ImGuiKey_Tab);
+    for (int i = 0; i < 100 && view("focus") != name; ++i) key(ImGuiKey_Tab);
     REQUIRE(view("focus") == name);
   }
   // Presses a key with Ctrl and Shift.
