@@ -239,8 +239,8 @@ def test_ask_saves_scenarios(call):
 
 
 def test_ask_reads_its_own_link(call):
-    told = call.json("ask --json --logs 'a: 1 _ 2; b-c: 1 @3; -; ?'", 0)
-    assert told["link"] == "?logs=1.0.2-1.t3-empty-unknown&names=a+b-c+S3+S4"
+    told = call.json("ask --json --logs 'a: 1 _ 2; node-b: 1 @3; -; ?'", 0)
+    assert told["link"] == "?logs=1.0.2-1.t3-empty-unknown&names=a+node-b+S3+S4"
     assert call.json(f"ask --json --logs '{told['link']}'", 0) == told
 
 
