@@ -101,6 +101,7 @@ class World : private Scene {
   // End of the current sync. Returns nullopt if no sync is under way.
   std::optional<TimeUs> sync_ends_us(raft::NodeId node) const;
   ProcessState process(raft::NodeId node) const { return replica(node).process; }
+  bool tears_next_write(raft::NodeId node) const { return replica(node).tears_next_write; }
   // The disk error that made the member stop or fail to start. Empty if it is down for another reason, or runs.
   const std::string& stopped_by(raft::NodeId node) const { return replica(node).stopped_by; }
   // Time of the member's next tick, if it runs.
