@@ -245,6 +245,17 @@ def test_a_member_replies_to_one_that_has_moved_in_its_absence(bank):
     bank.deposit_until(3)
 
 
+def test_a_leader_without_a_majority_stops_taking_commands_from_a_long_script(bank):
+    bank.deposit_until(1)
+    leader = bank.leader()
+    bank.kill(*(bank.running.keys() - {leader}))
+    said = bank.running[leader].communicate("deposit ann 1\n" * 1500 + "status\n", timeout=60)[0].splitlines()
+    assert len(said) == 1501
+    # `status` is answered at once, so the lines after its answer belong to the requests that were still in flight.
+    in_flight = next(at for at, line in enumerate(reversed(said)) if line.startswith("leader "))
+    assert in_flight <= 1000
+
+
 def test_a_member_behind_a_port_mapping_catches_up(unstarted):
     bank = unstarted
     with port_mapping(bank.port + 2, bank.port + 5, unreachable=bank.address(9)):
