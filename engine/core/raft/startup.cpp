@@ -115,8 +115,8 @@ base::Status Core::load_state(const HardState& state) {
         "raft storage: hard state says commit " + std::to_string(state.commit.value()) +
         ", but the log reaches from " + std::to_string(log_.committed().value()) + " to " +
         std::to_string(log_.last_index().value()) +
-        ": entries were lost; keep these files; if the other members have a majority, replace the member, "
-        "because an older copy of its files is not safe"};
+        ": entries were lost; keep these files; start the other members if they are stopped; if they have a majority, "
+        "replace the member, because an older copy of its files is not safe"};
   }
   log_.commit_to(state.commit);
   term_ = state.term;

@@ -85,8 +85,8 @@ base::Status look_at_votes(Disk& disk, const std::vector<std::string>& names, co
   found.lost_saves = found.votes->save - last;
   found.warnings.push_back(
       "the log ends with save " + std::to_string(last) + ", but save " + std::to_string(found.votes->save) +
-      " had been durable: entries that this member acknowledged may be lost, so keep its files, and "
-      "replace it if the other members have a majority; it keeps its term and vote");
+      " had been durable: entries that this member acknowledged may be lost, so keep its files, start the other "
+      "members if they are stopped, and replace it if they have a majority; it keeps its term and vote");
   return {};
 }
 

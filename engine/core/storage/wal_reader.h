@@ -17,8 +17,8 @@ namespace raftarium::storage {
 // Advice for a damaged log. Repairing it, or restoring a backup, could break promises that the member has made.
 // Without a majority elsewhere, the damaged files may be the only copy of some writes.
 inline constexpr const char* kNoWayBack =
-    "keep these files; if the other members have a majority, replace the member, because an older copy of its "
-    "files is not safe";
+    "keep these files; start the other members if they are stopped; if they have a majority, replace the member, "
+    "because an older copy of its files is not safe";
 
 struct WalRecord {
   std::uint64_t sequence = 0;  // of the segment

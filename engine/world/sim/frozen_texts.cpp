@@ -20,10 +20,13 @@ struct Reworded {
 };
 constexpr std::array kLibrary{
     Reworded{"the snapshot does not match its file name", "the snapshot is not what its name says"},
-    Reworded{"so keep its files, and replace it if the other members have a majority", "so replace it"},
+    Reworded{
+        "so keep its files, start the other members if they are stopped, and replace it if they have a majority",
+        "so replace it"},
     Reworded{"check the folder, and that its volume is mounted. If the log is lost, it must", "it must"},
-    Reworded{"keep these files; if the other members have a majority, replace the member",
-             "replace the member"},  // the next row continues from here
+    Reworded{
+        "keep these files; start the other members if they are stopped; if they have a majority, replace the member",
+        "replace the member"},  // the next row continues from here
     Reworded{"replace the member, because an older copy of its files is not safe",
              "put back a copy of this member's files, or replace the member"},
 };

@@ -79,9 +79,11 @@ TEST_CASE("checking and opening agree about missing files") {
       "the snapshot at index 80 term 1 cannot be read; recovered from the one at index 60 term 1 and the log");
   MemoryDisk all = newest;
   REQUIRE(all.remove(snapshot_name_at(60)).ok());
-  EXPECT(opinion(all) ==
-         "no snapshot can be read, the log expects one at index 80 term 1; keep these files; if the other "
-         "members have a majority, replace the member, because an older copy of its files is not safe");
+  EXPECT(
+      opinion(all) ==
+      "no snapshot can be read, the log expects one at index 80 term 1; keep these files; start the other "
+      "members if they are stopped; if they have a majority, replace the member, because an older copy of "
+      "its files is not safe");
 
   MemoryDisk start = newest;
   REQUIRE(start.remove(segments_of(start).front()).ok());

@@ -99,8 +99,8 @@ TEST_CASE("a log that lost what had been durable says so, to tools as well, and 
   EXPECT(
       found->warnings[0] ==
       "the log ends with save 1, but save 4 had been durable: entries that this member acknowledged may be "
-      "lost, so keep its files, and replace it if the other members have a majority; it keeps its term and "
-      "vote");
+      "lost, so keep its files, start the other members if they are stopped, and replace it if they have a "
+      "majority; it keeps its term and vote");
   const auto storage = open(disk);
   REQUIRE(storage.ok());
   EXPECT(storage->report().lost_saves == 3);
