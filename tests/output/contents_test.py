@@ -118,6 +118,13 @@ def test_share_warns_of_a_failing_lesson_and_of_a_long_link(call):
     assert advice.startswith("Paste the link") and advice in (ROOT / "web/page/share.mjs").read_text()
 
 
+@pytest.mark.parametrize("fence", ["raftarum", "yaml", ""])
+def test_share_repeats_the_warnings_of_the_check(call, fence):
+    chapter = examples_in("assets/docs/teachers/teaching.md")[0].replace("```raftarium", "```" + fence)
+    for words in (["lesson", "check"], ["share"], ["share", "split_vote"]):
+        call([*words, write("week3.md", chapter)], 0, "needs its own ```raftarium fence")
+
+
 def test_share_adds_built_in_tasks_and_counts_first_answers(call):
     for words, link in (("elections", "?lesson=elections"), ("split_vote", "?exercise=split_vote"),
                         ("split_vote --count-first", "?set=split_vote&count=first")):

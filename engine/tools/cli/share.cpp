@@ -154,8 +154,11 @@ void warn_of_failures(const std::string& link, std::ostream& err) {
   if (const base::Status known = check_names(link); !known)
     err << "warning: " << base::printable(known.error().message) << '\n';
   std::ostringstream lessons;
-  if (check_lessons({link}, lessons, lessons) == 1)
-    err << "warning: a lesson or chapter in this link fails `raftarium lesson check`:\n" << lessons.str();
+  const bool fails = check_lessons({link}, lessons, lessons) == 1;
+  if (fails || lessons.str().find("  warning: ") != std::string::npos)
+    err << "warning: a lesson or chapter in this link " << (fails ? "fails" : "gets warnings from")
+        << " `raftarium lesson check`:\n"
+        << lessons.str();
   std::ostringstream exercises;
   if (check_exercises({link}, 0, exercises, exercises) == 1)
     err << "warning: an exercise in this link fails `raftarium exercise check`:\n" << exercises.str();
