@@ -154,7 +154,7 @@ class IncidentFrameBuilder {
   bool is_cut(std::size_t from, std::size_t to) const {
     const auto cuts_it = [&](const logs::Partition& partition) {
       const std::vector<std::uint32_t>& pair = partition.outage->members;
-      return partition.outage->kind == logs::Outage::Kind::Link &&
+      return partition.outage->kind == logs::Outage::Kind::Link && partition.has_both_logs &&
              ((pair[0] == from && pair[1] == to) || (pair[0] == to && pair[1] == from));
     };
     return are_parted(from, to) ||
@@ -224,20 +224,20 @@ class IncidentFrameBuilder {
              words_of(vote, view.doomed), vote.says);
   }
 
-  std::string words_of(const logs::Outage& outage) const {
+  std::string words_of(const logs::Partition& partition) const {
+    const logs::Outage& outage = *partition.outage;
     const std::string who = names(outage.members);
-    const char* is = outage.members.size() == 1 ? " is " : " are ";
-    return outage.kind == logs::Outage::Kind::Link      ? who + " cannot reach each other"
-           : outage.kind == logs::Outage::Kind::Unknown ? who + is + "unreachable"
-           : logs::is_only_witness(history_, outage)    ? who + " cannot reach the others"
-                                                        : who + is + "cut off";
+    if (outage.kind == logs::Outage::Kind::Link) return who + " cannot reach each other";
+    if (logs::is_only_witness(history_, outage)) return who + " cannot reach the others";
+    const bool is_cut_off = outage.kind == logs::Outage::Kind::CutOff && partition.has_both_logs;
+    return who + (outage.members.size() == 1 ? " is " : " are ") + (is_cut_off ? "cut off" : "unreachable");
   }
 
   void annotate_partitions() {
     std::vector<std::string> all;
     const logs::Event* says = nullptr;
     for (const logs::Partition& partition : moment_.partitions) {
-      all.push_back(words_of(*partition.outage));
+      all.push_back(words_of(partition));
       if (says == nullptr && !partition.outage->signs.empty()) says = partition.outage->signs.front();
       for (const logs::Event* complaint : partition.complaints) annotate_complaint(*complaint);
     }

@@ -2,6 +2,9 @@
 
 #include "viz/incident/incident.h"
 
+#include <algorithm>
+
+#include "base/text.h"
 #include "screen.h"
 #include "support/test.h"
 #include "unit/logs/cluster.h"
@@ -139,6 +142,37 @@ TEST_CASE("a member whose end is in no log is shown as unknown until it restarts
   EXPECT(words().find("down") == std::string::npos);
   shown.click(shown.sentence("b restarts, after at most 29 s."));
   EXPECT(words().find("down") == std::string::npos);
+}
+
+TEST_CASE("a partition is drawn only if both sides have logs, and a complaint always") {
+  const auto frame_of = [](const std::vector<std::string>& complaints) {
+    std::vector<std::string> lines;
+    for (const std::string& pair : complaints) {
+      const std::string self = pair.substr(0, 1);
+      const std::string peer = R"(,"peer":")" + pair.substr(1) + '"';
+      lines.push_back(logs::at(0, self, R"("event":"configuration","voters":["a","b","c"])"));
+      lines.push_back(logs::at(15, self, R"("event":"peer_down","reason":"timeout")" + peer));
+      lines.push_back(logs::at(30, self, R"("event":"peer_up")" + peer));
+    }
+    std::sort(lines.begin(), lines.end());
+    const logs::Account account = logs::account_of(lines);
+    const logs::Moment moment = logs::Moments(account).at(account.history.end_us() - 10'000'000);
+    return build_incident_frame(account.history, moment).frame;
+  };
+  const auto is_cut = [](const LinkView& link) { return link.cut; };
+  const auto is_complaint = [](const Annotation& one) {
+    return one.target.kind == Annotation::Target::Kind::Link;
+  };
+  for (const std::vector<std::string>& complaints :
+       {std::vector<std::string>{"ab", "ac"}, {"ac"}, {"ac", "bc"}, {"ac", "bc", "ca", "cb"}}) {
+    INFO(base::listed(complaints));
+    const Frame frame = frame_of(complaints);
+    const bool has_both_sides = complaints.size() == 4;
+    EXPECT(frame.islands.size() == (has_both_sides ? 2 : 1));
+    EXPECT(std::any_of(frame.links.begin(), frame.links.end(), is_cut) == has_both_sides);
+    EXPECT(std::count_if(frame.annotations.begin(), frame.annotations.end(), is_complaint) ==
+           std::ssize(complaints));
+  }
 }
 
 TEST_CASE("on a phone the stage can take the place of the text") {

@@ -22,7 +22,11 @@ bool parts(const Outage& outage) {
 }
 
 Partition partition_of(const History& history, const Outage& outage) {
-  Partition partition{&outage};
+  const MemberList witnesses = history.witnesses(outage.from_us, outage.until_us);
+  const std::size_t inside =
+      filtered(witnesses, [&](MemberId member) { return outage.has(member); }).size();
+  Partition partition{&outage, outage.kind == Outage::Kind::Link ? inside == outage.members.size()
+                                                                 : inside > 0 && inside < witnesses.size()};
   for (const Event& event :
        history.between(outage.from_us, outage.came_back ? outage.until_us - 1 : history.end_us())) {
     const bool one = outage.has(event.self);
@@ -172,8 +176,9 @@ Moment Moments::at(TimeUs time_us) const {
   for (const Partition& partition : partitions_) {
     if (!lasts(*partition.outage, time_us)) continue;
     const auto is_past = [&](const Event* complaint) { return complaint->time_us <= time_us; };
-    moment.partitions.push_back({partition.outage, filtered(partition.complaints, is_past)});
-    if (partition.outage->kind == Outage::Kind::Link) continue;
+    moment.partitions.push_back(
+        {partition.outage, partition.has_both_logs, filtered(partition.complaints, is_past)});
+    if (partition.outage->kind == Outage::Kind::Link || !partition.has_both_logs) continue;
     // Separate the members of this outage from the others on their previous side.
     const std::vector<int> before = moment.sides;
     const int next = 1 + *std::max_element(before.begin(), before.end());

@@ -61,6 +61,8 @@ struct Ballot {
 // A network outage. Its members cannot reach the others, or each other for a Link. Only the complaints are certain.
 struct Partition {
   const Outage* outage = nullptr;
+  bool has_both_logs =
+      false;  // of that time, from both sides. Otherwise, one side may as well have been down
   Lines
       complaints{};  // the first of each member about each peer, in order; within a Moment, only those until then
 };
@@ -68,7 +70,7 @@ struct Partition {
 struct Moment {
   TimeUs time_us = 0;
   std::vector<MemberThen> members;
-  std::vector<int> sides;  // by member: those with the same number reach each other; most have 0
+  std::vector<int> sides;  // by member: different numbers are known to be apart; most have 0
   std::vector<Partition> partitions;
   std::vector<Ballot> ballots;
 };
