@@ -173,13 +173,48 @@ TEST_CASE("a remark that is not known to be harmless is refused, and is ignored 
 }
 
 TEST_CASE("a row for several servers is refused, unless they are numbered") {
-  for (const std::string name :
-       {"Two followers", "Followers", "Others", "Nodes A and B", "A and B", "A/B", "A-C", "A to C",
-        "Node A-C", "1-3", "F1-3", "etcd-0..2", "node-a-node-c", "Follower x2", "each follower"})
+  for (const std::string name : {"Two followers",
+                                 "Followers",
+                                 "Others",
+                                 "Nodes A and B",
+                                 "A and B",
+                                 "A/B",
+                                 "A-C",
+                                 "A to C",
+                                 "Node A-C",
+                                 "1-3",
+                                 "F1-3",
+                                 "etcd-0..2",
+                                 "node-a-node-c",
+                                 "Follower x2",
+                                 "each follower",
+                                 "alice bob",
+                                 "Ann Bo Cy",
+                                 "AB",
+                                 "BC",
+                                 "Node ABC"})
     EXPECT_MESSAGE(
         table_or_error("Leader: 1 1 2\n" + name + ": 1 1").find("S2-S3: 1 1") != std::string::npos, name);
   EXPECT(table_or_error("Leader: 1 1 2\nS2-S3: 1 1") == "Leader: 1 1 2; S2: 1 1; S3: 1 1");
   EXPECT(table_or_error("one: 1 1; others: 1") == "one: 1 1; others: 1");  // as in a link
+}
+
+TEST_CASE("ordinary names are not taken for several servers") {
+  using Names = std::pair<const char*, const char*>;
+  for (const Names& names : {Names{"node 1", "node 2"},
+                             {"etcd0", "etcd1"},
+                             {"NY", "SF"},
+                             {"DE", "FR"},
+                             {"II", "IV"},
+                             {"abe", "bob"},
+                             {"New-York", "Boston"},
+                             {"Old leader", "New leader"},
+                             {"us east 1", "us east 2"},
+                             {"Node A", "Node B"}}) {
+    const auto table = parse_table(base::text(names.first, ": 1 1\n", names.second, ": 1"));
+    EXPECT_MESSAGE((table && table->rows.size() == 2), std::string(names.first));
+  }
+  EXPECT_FALSE(parse_table("ab: 1 1\nc: 1").ok());
 }
 
 TEST_CASE("names with a hyphen are single servers") {
@@ -209,9 +244,25 @@ TEST_CASE("an ignored column has only values, harmless remarks and comments") {
 TEST_CASE("a number that may stand for further entries or servers is refused") {
   for (const char* text :
        {"S1: 1 1 2\nS2: 1 1 (lastIndex=4)", "server,log,length\nS1,1 1 2,7\nS2,1 1,6",
-        "server,log,extra\nS1,1 1 2,\nS2,1 1,3", "server,log,count\nleader,1 1 2,1\nfollower,1 1,4"})
-    EXPECT_MESSAGE(table_or_error(text).find("cannot ignore") != std::string::npos, text);
-  EXPECT(table_or_error("S1: 1 1 2 (lastIndex=3)\nS2: 1 1 (lastIndex=2)") == "1 1 2; 1 1");
+        "server,log,extra\nS1,1 1 2,\nS2,1 1,3", "server,log,count\nleader,1 1 2,1\nfollower,1 1,4",
+        "S1: 1 1 2\nS2: 1 1 (commit=4)", "S1: 1 1 2\nS2: 1 1 (commit 1, lastApplied 3)",
+        "server,log,commitIndex\nS1,1 1 2,2\nS2,1 1,3", "S1: 1 1 2\nS2: 1 1\ncommitIndex = 4",
+        "server,log,extra\nS1,1 1 2,2\nS2,1 1,3", "server,term,log,more\nS1,3,1 1 2,2\nS2,3,1 1,3",
+        "S1: 1 1 2 extra=2\nS2: 1 1 extra=3"})
+    EXPECT_MESSAGE(table_or_error(text).find("cannot ignore") != std::string::npos, std::string(text));
+  for (const char* text :
+       {"S1: 1 1 2 (lastIndex=3)\nS2: 1 1 (lastIndex=2)", "S1: 1 1 2 (commit=3)\nS2: 1 1 (commit=2)",
+        "S1: 1 1 2\nS2: 1 1\ncommitIndex = 3",
+        "server,log,timeout,port\nS1,1 1 2,150,7001\nS2,1 1,220,7002"})
+    EXPECT_MESSAGE(table_or_error(text) == "1 1 2; 1 1", std::string(text));
+}
+
+TEST_CASE("a first log is not lost as the commands of a title, or as a title") {
+  for (const char* text : {"Problem 3 (10 points)\nA = -\nB = 2 2\nC = 1 1",
+                           "Quiz 2\nA = 1\nB = 1 2\nC = 1 1", "~1: A, 2: B\n1: A\n1: A, 3: C"}) {
+    const auto table = parse_table(text);
+    EXPECT_MESSAGE((!table || table->rows.size() == 3), std::string(text));
+  }
 }
 
 TEST_CASE("a line that reports a crash is refused, unless the server's row has it too") {

@@ -85,7 +85,9 @@ class StateTableWriter {
       const std::size_t other = below(table_.rows.size());
       return below(3) == 0 ? none : has_ids ? std::to_string(other + 1) : table_.name(other);
     };
-    const auto index = [&](std::size_t) { return std::to_string(below(4)); };
+    const auto index = [&](std::size_t at) {
+      return std::to_string(below(table_.rows[at].log.size() + 1));
+    };
     const auto progress = [&](std::size_t at) { return at == 0 ? list : none; };
     add({"Server", "node", "ID"}, [&](std::size_t at) { return table_.name(at); });
     if (has_terms)

@@ -1,6 +1,7 @@
 #include "tables/reader/caveats.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "base/strings.h"
 #include "base/text.h"
@@ -108,10 +109,21 @@ bool joins_names(const std::string& name, const std::vector<ServerRow>& servers)
   return false;
 }
 
-// "Two followers", "Others", "A and B"; not "followers (a)", where the plural heads several rows.
-bool names_several(const Sheet& sheet, const ServerRow& server) {
+// Whether the word could be the letters of several servers of this cluster: "AB" beside "C"; not "NY".
+bool joins_letters(const std::string& word, const std::vector<ServerRow>& servers) {
+  const auto has_small_letter = [](const ServerRow& one) { return one.parsed.label.series == "a"; };
+  const std::string_view alphabet =
+      std::any_of(servers.begin(), servers.end(), has_small_letter) ? "abcdefghijklmno" : "ABCDEFGHIJKLMNO";
+  return word.size() > 1 && consists_of(word, alphabet.substr(0, servers.size() - 1 + word.size())) &&
+         std::adjacent_find(word.begin(), word.end(), std::greater_equal()) == word.end();
+}
+
+// "Two followers", "Others", "alice bob", "AB"; not "followers (a)", where the plural heads several rows.
+bool names_several(const Sheet& sheet, const ServerRow& server, const std::vector<ServerRow>& servers) {
   const Label& label = server.parsed.label;
   if (label.name.size() == 1) return false;
+  // Several words are one name only if the last one numbers it: "us east 1".
+  if (label.words > 1 && label.series.empty()) return true;
   if (label.has_role && label.series == "x1") return true;  // "Follower x2"
   const Tokens words(sheet.rows[server.row].cells[0]);
   for (std::size_t at = 0; at < label.tokens; ++at) {
@@ -121,7 +133,8 @@ bool names_several(const Sheet& sheet, const ServerRow& server) {
     if (!word.is_word() || (sheet.is_one_line && word.text == label.name)) continue;
     if (is_among(" followers candidates servers nodes peers replicas members others rest both all"
                  " each every everyone and or to through ",
-                 word.text))
+                 word.text) ||
+        joins_letters(word.text, servers))
       return true;
   }
   return false;
@@ -152,10 +165,11 @@ base::Status check_caveats(Sheet& sheet, const Header& header, const std::vector
       // Links have their table on one line, and may have any name.
       if (!sheet.is_one_line && tells_non_voter(server->parsed.label.name))
         return sheet.error(at, expected(kOnlyVoters, server->parsed.label.name));
-      if (names_several(sheet, *server) || joins_names(server->parsed.label.name, servers))
+      if (names_several(sheet, *server, servers) || joins_names(server->parsed.label.name, servers))
         return sheet.error(
             at,
-            "expected the name of one server. Give each its own row, or number them, such as \"S2-S3: 1 1\"");
+            "expected the name of one server, such as \"S2\" or \"new-york\". Give each server its own row, or "
+            "number them, such as \"S2-S3: 1 1\"");
     } else if (at != header.row) {
       if (auto status = check_crash(sheet, at, servers); !status) return status;
       if (const std::string_view plain = base::trimmed(sheet.rows[at].plain, " |");

@@ -147,7 +147,10 @@ class DiscardChecker {
                               marks_.find('\0') != std::string::npos && is_term_of_table(tokens[1]);
     // Among logs without names, any line of numbers and signs may be one, except a date or "2/7". So may a
     // line with numbers whose bracket is never closed.
-    const bool is_all_signs = !has_letter(plain) && !has_any(plain, "/") && !is_time_stamp(plain);
+    const auto numbers = std::count_if(tokens.begin(), tokens.end(),
+                                       [](const Token& token) { return has_any(token.text, kDigits); });
+    const bool is_all_signs = (numbers > 1 ? !has_word(plain) : !has_letter(plain)) &&
+                              !has_any(plain, "/") && !is_time_stamp(plain);
     const bool is_unclosed = has_any(plain, "([{") && !has_any(plain, ")]}");
     const bool is_bare_row = names_ == std::set<std::string>{""} && !has_roles_ &&
                              has_any(plain, kDigits) && (is_all_signs || is_unclosed);
@@ -315,6 +318,12 @@ constexpr std::string_view kHarmlessWords =
 constexpr std::string_view kNamedValues =
     " vote voted leader id addr address host ip url zone region rack version time timer timeout ";
 
+// Under any other heading or key, a number may be an entry, or count entries or servers.
+bool explains_numbers(const std::string& key) {
+  return meaning_of(key) == Meaning::Variable || mentions(key, kListWords) || mentions(key, kNamedValues) ||
+         mentions(key, " ci commit applied lag port priority weight ");
+}
+
 // Whether each row has a field with this key, which makes it a column: "ci=2".
 bool is_column(const std::string& key, const std::vector<ServerRow>& servers) {
   const auto is_field = [&](const Remark& remark) {
@@ -375,7 +384,7 @@ bool is_harmless(std::string remark, const std::vector<ServerRow>& servers) {
     const auto is_named = [&](const ServerRow& server) { return server.parsed.label.name == token.text; };
     if (token.meaning == Meaning::Variable || is_among(" index indexes indices idx timeout ", token.text) ||
         (has_role && token.meaning == Meaning::Term && tokens[at - 1].meaning == Meaning::Filler) ||
-        (tokens[at + 1].is_mark() && is_column(token.text, servers))) {
+        (tokens[at + 1].is_mark() && explains_numbers(token.text) && is_column(token.text, servers))) {
       at = end_of_value(tokens, at, servers);
     } else if (means(token.text, {Meaning::Role, Meaning::Crashed}) ||
                is_among(kHarmlessWords, token.text) ||
@@ -389,7 +398,19 @@ bool is_harmless(std::string remark, const std::vector<ServerRow>& servers) {
   return true;
 }
 
-// A cell is a remark, unless it is a value. A value needs a known heading, or a column that has one in most rows.
+// Whether the cells under this heading are the lengths of their rows' logs.
+bool has_lengths(const std::string& heading, const Sheet& sheet, const std::vector<ServerRow>& servers) {
+  return std::all_of(servers.begin(), servers.end(), [&](const ServerRow& server) {
+    return std::any_of(sheet.ignored_cells.begin(), sheet.ignored_cells.end(),
+                       [&](const IgnoredCell& cell) {
+                         return cell.heading == heading && cell.line == sheet.rows[server.row].line &&
+                                number_in(cell.text) == server.parsed.entries.size();
+                       });
+  });
+}
+
+// A cell is a remark, unless it is a value. Under an unknown heading, a number must stand before the log, in a column
+// that has one in most rows.
 bool is_harmless(const IgnoredCell& cell, const Sheet& sheet, const std::vector<ServerRow>& servers) {
   if (cell.text.starts_with("# ") || is_harmless(cell.text, servers)) return true;
   // A dropped row, or a sentence that its commas have cut into cells.
@@ -403,10 +424,9 @@ bool is_harmless(const IgnoredCell& cell, const Sheet& sheet, const std::vector<
   const bool is_usual =
       2 * std::count_if(sheet.ignored_cells.begin(), sheet.ignored_cells.end(), is_filled) >
       std::ssize(servers);
-  const bool is_explained = meaning_of(cell.heading) == Meaning::Variable ||
-                            mentions(cell.heading, kListWords) || mentions(cell.heading, kNamedValues) ||
-                            !has_any(cell.text, kDigits) ||
-                            (is_usual && !mentions(cell.heading, " count times "));
+  const bool is_explained = explains_numbers(cell.heading) || !has_any(cell.text, kDigits) ||
+                            (is_usual && !cell.follows_log && !mentions(cell.heading, " count times ")) ||
+                            has_lengths(cell.heading, sheet, servers);
   return (is_explained && is_value(cell.heading, cell.text, servers)) ||
          std::any_of(sheet.discards.begin(), sheet.discards.end(), is_no_row);
 }
@@ -433,27 +453,36 @@ std::optional<std::string> doubtful_remark(const TextRow& row, const ParsedRow& 
   return std::nullopt;
 }
 
-// Whether a remark or a cell gives a length beyond the end of the log in its line: "1 1 (lastIndex=4)".
+// How many entries the text claims that a log has: 4 for "lastIndex=4" or "commit 4".
+std::uint64_t claimed_entries(const std::string& text) {
+  std::uint64_t most = 0;
+  std::string letters;  // since the last number or sign
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (is_letter(text[at])) letters += lower_case(text.substr(at, 1));
+    if (is_letter(text[at]) || has_any(" _:=", text.substr(at, 1))) continue;
+    const auto number = number_in(text.substr(at, text.find_first_not_of(kDigits, at) - at));
+    for (const std::string_view key : {"lastindex", "lastlogindex", "length", "len", "logsize", "commit",
+                                       "committed", "commitindex", "commitidx", "applied"}) {
+      if (letters.ends_with(key)) most = std::max(most, number.value_or(0));
+    }
+    letters.clear();
+  }
+  return most;
+}
+
+// Whether the text names an index beyond the end of the log in its line, or of all logs if its line has none.
 bool counts_more_entries(const Discard& discard, const Sheet& sheet,
                          const std::vector<ServerRow>& servers) {
-  std::string text = lower_case(discard.text);
-  std::erase_if(text, [](char c) { return has_any(" _:=", {&c, 1}); });
-  std::optional<std::uint64_t> length;
-  for (const std::string_view key : {"lastindex", "lastlogindex", "length", "len", "logsize"}) {
-    const std::size_t at = text.find(key);
-    if (at == std::string::npos || length) continue;
-    const std::string rest = text.substr(at + key.size());
-    length = number_in(rest.substr(0, rest.find_first_not_of(kDigits)));
-  }
+  if (discard.place != Place::Remark && discard.place != Place::Line) return false;
+  const std::uint64_t claimed = claimed_entries(discard.text);
   const auto is_there = [&](const ServerRow& server) {
     return sheet.rows[server.row].line == discard.line;
   };
-  const auto has_them = [&](const ServerRow& server) {
-    return is_there(server) && (server.parsed.unknown || server.parsed.entries.size() >= length);
-  };
-  return length && discard.place == Place::Remark &&
-         std::any_of(servers.begin(), servers.end(), is_there) &&
-         std::none_of(servers.begin(), servers.end(), has_them);
+  const bool is_about_any = std::none_of(servers.begin(), servers.end(), is_there);
+  return std::none_of(servers.begin(), servers.end(), [&](const ServerRow& server) {
+    return (is_about_any || is_there(server)) &&
+           (server.parsed.unknown || server.parsed.entries.size() >= claimed);
+  });
 }
 
 const char* advice_for(Place place) {
@@ -476,7 +505,7 @@ base::Error refusal(std::size_t line, const std::string& text, const char* advic
 
 }  // namespace
 
-base::Status check_discards(const Sheet& sheet, const std::vector<ServerRow>& servers) {
+base::Status check_discards(Sheet& sheet, const std::vector<ServerRow>& servers) {
   const DiscardChecker checker(sheet, servers);
   for (const Discard& discard : sheet.discards) {
     if (checker.could_be_log(discard) || counts_more_entries(discard, sheet, servers))
@@ -490,8 +519,13 @@ base::Status check_discards(const Sheet& sheet, const std::vector<ServerRow>& se
   }
   for (const IgnoredCell& cell : sheet.ignored_cells) {
     if (!is_harmless(cell, sheet, servers))
-      return refusal(cell.line, cell.text,
-                     "Write a term for each entry. Remove this text, or begin its cell with \"# \"");
+      return refusal(
+          cell.line, cell.text,
+          "Write a term for each entry. Give the column a known heading such as \"term\", remove this text, or "
+          "begin its cell with \"# \"");
+    if (number_in(cell.text) && has_letter(cell.heading) && !explains_numbers(cell.heading))
+      sheet.assume("The numbers under \"" + excerpt(cell.heading) +
+                   "\" are neither entries nor current terms.");
   }
   return {};
 }

@@ -13,6 +13,6 @@
 namespace raftarium::tables::reader {
 
 // Checks Sheet::discards. The error shows a form that works.
-base::Status check_discards(const Sheet& sheet, const std::vector<ServerRow>& servers);
+base::Status check_discards(Sheet& sheet, const std::vector<ServerRow>& servers);
 
 }  // namespace raftarium::tables::reader

@@ -313,6 +313,7 @@ class HeaderFinder {
       return headings_[column].empty() && columns[column - 1] == Column::Entries;
     });
     assign(Column::Term, is(Meaning::Term));
+    const auto has_entries = [](Column one) { return one == Column::Entries || one == Column::OneEntry; };
     for (std::size_t column = 1; column < columns.size(); ++column) {
       if (columns[column] == Column::Entries || !has_log)
         sheet_.log_heading = joined({sheet_.log_heading, headings_[column]}, ", ");
@@ -323,7 +324,9 @@ class HeaderFinder {
         sheet_.ignore_column(at + 1, column, headings_[column],
                              std::any_of(sheet_.rows.begin(), sheet_.rows.end(), says_crashed)
                                  ? kAllButCrashes
-                                 : kOtherColumn);
+                                 : kOtherColumn,
+                             std::none_of(columns.begin() + static_cast<std::ptrdiff_t>(column),
+                                          columns.end(), has_entries));
     }
     return {};
   }

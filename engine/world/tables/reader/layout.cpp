@@ -123,7 +123,7 @@ bool gather_entries(Sheet& sheet, std::size_t header) {
   sheet.ignore(sheet.rows[header].line, sheet.rows[header].source, "the header", Discard::Place::Header);
   for (std::size_t at = 0; at < headings.size(); ++at) {
     if (!means(headings[at], {Meaning::Server, Meaning::Index, Meaning::Term, Meaning::Command}))
-      sheet.ignore_column(header + 1, at, headings[at], kOtherColumn);
+      sheet.ignore_column(header + 1, at, headings[at], kOtherColumn, false);
   }
   sheet.assume("Each line is one entry.");
   replace_rows(sheet, header, end, std::move(servers));

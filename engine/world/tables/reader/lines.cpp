@@ -358,14 +358,14 @@ void Sheet::ignore(std::size_t line, std::string_view text, const char* why, Dis
 }
 
 void Sheet::ignore_column(std::size_t first, std::size_t column, const std::string& heading,
-                          const char* why) {
+                          const char* why, bool follows_log) {
   ignore(rows[first - 1].line, heading.empty() ? base::text("column ", column + 1) : heading, why,
          Discard::Place::Header);
   for (std::size_t at = first; at < rows.size(); ++at) {
     if (column >= rows[at].cells.size() || rows[at].cells[column] == heading) continue;
     const std::string& cell = rows[at].cells[column];
     discards.push_back({rows[at].line, joined({heading, cell}, " "), Discard::Place::Remark});
-    ignored_cells.push_back({rows[at].line, heading, cell});
+    ignored_cells.push_back({rows[at].line, heading, cell, follows_log});
   }
 }
 

@@ -52,6 +52,7 @@ struct IgnoredCell {
   std::size_t line = 0;
   std::string heading{};
   std::string text{};
+  bool follows_log = false;  // so a number in it could be the next entry
 };
 
 // The rows, and what the stages have to report about them.
@@ -69,7 +70,8 @@ struct Sheet {
   void ignore(std::size_t line, std::string_view text, const char* why,
               Discard::Place place = Discard::Place::Line);
   // Discards a column's cells from row `first` on, and reports its heading.
-  void ignore_column(std::size_t first, std::size_t column, const std::string& heading, const char* why);
+  void ignore_column(std::size_t first, std::size_t column, const std::string& heading, const char* why,
+                     bool follows_log);
   void assume(const std::string& sentence);
   // `line 3 ("S2: 1 x")`, or "row 2" of a single line.
   std::string place(std::size_t row) const;

@@ -127,6 +127,10 @@ class ServerFinder {
                   : has_ditto  ? Place::InEntry
                   : is_header  ? Place::Header
                                : Place::Line);
+    // What looked like its commands may be the first log: "A = 1" below "Problem 3".
+    if (at + 1 < is_used_.size() && is_used_[at + 1])
+      sheet_.ignore(sheet_.rows[at + 1].line, sheet_.rows[at + 1].source, reason,
+                    is_dropped ? Place::Explained : Place::Line);
   }
 
   void find_core() {

@@ -191,7 +191,8 @@ class ColumnSorter {
         };
         sheet_.ignore_column(
             header_ + 1, at, one.text,
-            std::any_of(body_.begin(), body_.end(), says_crashed) ? kAllButCrashes : kOtherColumn);
+            std::any_of(body_.begin(), body_.end(), says_crashed) ? kAllButCrashes : kOtherColumn,
+            at > column_with(headings_, Meaning::Log));
       }
     }
     for (std::size_t at = header_; at < sheet_.rows.size(); ++at) {
