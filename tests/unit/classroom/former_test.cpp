@@ -107,10 +107,10 @@ TEST_CASE("An exercise at the fourth release's version is that release's copy, i
   EXPECT(copies > 0);
 }
 
-TEST_CASE("An exercise that was reworded after the fifth release keeps its revision and its runs") {
+TEST_CASE("An exercise that was reworded after a release keeps its revision and its runs") {
   std::size_t copies = 0;
   for (const embedded::File& file : embedded::former_exercises::files()) {
-    if (!file.name.ends_with(".5.json")) continue;
+    if (!file.name.ends_with(".5.json") && !file.name.ends_with(".8.json")) continue;
     ++copies;
     const std::string name = stem(stem(file.name));
     CAPTURE(name);
