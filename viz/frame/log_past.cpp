@@ -1,7 +1,8 @@
 #include "viz/frame/log_past.h"
 
 #include <algorithm>
-#include <tuple>
+#include <span>
+#include <utility>
 
 #include "kv/command.h"
 #include "viz/frame/conflicts.h"
@@ -55,25 +56,44 @@ const sim::Request* request_of(const sim::World& world, const EntryView& entry) 
   return position < all.size() ? &all[static_cast<std::size_t>(position)] : nullptr;
 }
 
-// Attempts within a session are equal, so the one with the lower term or index counts as the earlier one.
-bool is_earlier_attempt(std::uint64_t client, raft::EntryId id, const EntryView& entry) {
-  return (client & ~kAttemptBits) == (entry.client & ~kAttemptBits) &&
-         std::tuple(client, id.term, id.index) < std::tuple(entry.client, entry.term, entry.index);
+// The event at which the leader of `term` first rejected the request or let it time out; UINT64_MAX if it has not.
+std::uint64_t end_of_attempt(const lab::Timeline& timeline, const sim::Request& request, raft::Term term) {
+  const std::vector<lab::LeaderTerm>& leaders = timeline.history().leaders;
+  const auto leader = std::find_if(leaders.begin(), leaders.end(),
+                                   [&](const lab::LeaderTerm& one) { return one.term == term; });
+  if (leader == leaders.end()) return UINT64_MAX;
+  const std::span<const lab::StoryLine> story = timeline.story(SIZE_MAX);
+  auto line = std::partition_point(story.begin(), story.end(), [&](const lab::StoryLine& one) {
+    return one.time_us < std::max(request.sent_us, leader->from_us);
+  });
+  for (; line != story.end() && (request.done_us == 0 || line->time_us <= request.done_us); ++line) {
+    if (line->request == request.id && line->node == leader->node && line->topic == lab::Topic::Detail)
+      return line->event;
+  }
+  return UINT64_MAX;
 }
 
 bool is_retry(const lab::Timeline& timeline, const Frame& frame, const EntryView& entry) {
   const sim::Request* request = request_of(timeline.world(), entry);
   if (request == nullptr || request->attempts <= 1) return false;
+  // Attempts within a session are equal. A retry may reach an old leader, so a lower term is not always earlier.
+  const auto is_earlier_attempt = [&](std::uint64_t client, raft::EntryId id) {
+    if ((client & ~kAttemptBits) != (entry.client & ~kAttemptBits)) return false;
+    if (client != entry.client || id.term == entry.term)
+      return std::pair(client, id.index) < std::pair(entry.client, entry.index);
+    return std::pair(end_of_attempt(timeline, *request, id.term), id.term) <
+           std::pair(end_of_attempt(timeline, *request, entry.term), entry.term);
+  };
   const auto is_in_log = [&](const MemberView& member) {
     return std::any_of(member.entries.begin(), member.entries.end(), [&](const EntryView& other) {
-      return is_earlier_attempt(other.client, {other.term, other.index}, entry);
+      return is_earlier_attempt(other.client, {other.term, other.index});
     });
   };
   if (std::any_of(frame.members.begin(), frame.members.end(), is_in_log)) return true;
   const auto was_lost = [&](const raft::Entry& lost) {
     if (lost.type != raft::EntryType::Normal || lost.data.size() == 0) return false;
     const auto command = kv::decode(lost.data);
-    return command.ok() && is_earlier_attempt(command->client, lost.id(), entry);
+    return command.ok() && is_earlier_attempt(command->client, lost.id());
   };
   const std::vector<lab::LogChange>& changes = timeline.history().log_changes;
   for (auto at = changes.rbegin(); at != changes.rend() && at->time_us >= request->sent_us; ++at) {

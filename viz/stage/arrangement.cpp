@@ -159,7 +159,7 @@ void glide(Stage& stage) {
   constexpr float kGlideS = 0.6F;
   StageKept& kept = stage.kept;
   const float share = stage.ui.changed("stage.layout", kept.glides, kGlideS);
-  const float left = kept.from.empty() ? 0 : 1 - share * share * (3 - 2 * share);
+  const float left = kept.from.empty() ? 0 : 1 - eased(share);
   for (std::size_t i = 0; i < std::min(kept.from.size(), stage.at.size()) && left > 0; ++i) {
     Vec2 from = kept.from[i];
     if (!stage.area.contains(from))

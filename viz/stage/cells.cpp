@@ -49,24 +49,38 @@ Words term_in_cell(const EntryView& entry, const Pen& pen, float width) {
   return text_width(pen, term) <= width ? term : number;
 }
 
-// The same, with "retry" if it is one. That takes the term's place if there is no room for both.
+// The same, with "retry" if it is one and there is room for both.
 Words note_in_cell(const EntryView& entry, const Pen& pen, float width) {
-  if (!entry.is_retry || text_width(pen, "retry") > width) return term_in_cell(entry, pen, width);
-  const Words both = term_in_cell(entry, pen, 1e6F) + ", retry";
-  return entry.shows_term && text_width(pen, both) <= width ? both : Words("retry");
+  const Words term = term_in_cell(entry, pen, width);
+  if (!entry.is_retry) return term;
+  const Words both = entry.shows_term ? "term " + digits(entry.term.value()) + ", retry" : Words("retry");
+  return text_width(pen, both) <= width ? both : term;
 }
 
 float room_in(const Rect& cell, float size) { return cell.w - (cell.w < 4.5F * size ? 3.0F : 8.0F); }
+
+// A circular arrow, for a retry that has no room for the word. It takes a square of the type's size.
+void draw_retry_sign(Ui& ui, Vec2 at, float size, Rgb color) {
+  const float r = 0.3F * size;
+  ui.list()->PathArcTo(im(at), r, 0.3F, 4.71F);
+  stroke_path(ui.list(), ink(color), 1.25F);
+  arrow_head(ui.list(), at + Vec2{1.3F * r, -r}, {1, 0}, 1.5F * r, ink(color));
+  ui.region("retry_sign", box_around(at, {size, size}));
+}
 
 // The entry's text above its term.
 void write_high_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
   const float room = room_in(cell, size);
   const Pen small = ui.regular(size, color);
-  Pen pen = ui.semibold(cell.h >= 3.4F * size ? size + 2 : size, color);
-  if (text_width(pen, entry.text) > room - 4) pen = ui.semibold(size, color);
   const bool has_third_line = entry.is_retry && cell.h >= 3.8F * size && text_width(small, "retry") <= room;
-  const std::array lines{text_in_cell(entry, pen, room),
-                         (has_third_line ? term_in_cell : note_in_cell)(entry, small, room),
+  Words note = (has_third_line ? term_in_cell : note_in_cell)(entry, small, room);
+  const float sign = entry.is_retry && !has_third_line && !note.ends_with("retry") ? size : 0;
+  Pen pen = ui.semibold(cell.h >= 3.4F * size ? size + 2 : size, color);
+  if (text_width(pen, entry.text) > room - sign - 4) pen = ui.semibold(size, color);
+  // The sign follows the text, or else the term, which can become a bare number for it.
+  const bool signs_term = sign > 0 && entry.shows_term && text_width(pen, entry.text) + sign > room;
+  if (signs_term) note = term_in_cell(entry, small, room - sign);
+  const std::array lines{text_in_cell(entry, pen, signs_term ? room : room - sign), note,
                          Words(has_third_line ? "retry" : "")};
   const auto count = static_cast<float>(
       std::count_if(lines.begin(), lines.end(), [](const Words& line) { return !line.empty(); }));
@@ -74,23 +88,31 @@ void write_high_cell(Ui& ui, const EntryView& entry, const Rect& cell, float siz
   Vec2 at = cell.center() - Vec2{0, pitch * (count - 1) / 2};
   for (const Words& line : lines) {
     if (line.empty()) continue;
-    draw_text(ui.list(), count == 1 || &line == lines.data() ? pen : small, at, line, Align::Center);
+    const Pen& own = count == 1 || &line == lines.data() ? pen : small;
+    const float beside = &line == &lines.at(signs_term ? 1 : 0) ? sign : 0;
+    draw_text(ui.list(), own, at - Vec2{beside / 2, 0}, line, Align::Center);
+    if (beside > 0) draw_retry_sign(ui, at + Vec2{text_width(own, line) / 2, 0}, size, color);
     at.y += pitch;
   }
 }
 
 // The entry's text before its term. If the term is a bare number, it comes first, so that it is not read as a value.
-void write_low_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
+void write_low_cell(Ui& ui, const EntryView& entry, Rect cell, float size, Rgb color) {
   const Pen bold = ui.semibold(size, color);
   const Pen small = ui.regular(size, color);
   const float gap = 0.45F * size;
-  const float room = cell.w - (entry.shows_term ? 6.0F : 2.0F);
-  const Words note =
-      note_in_cell(entry, small, room - gap - text_width(bold, text_in_cell(entry, bold, 1e6F)));
+  const float margin = entry.shows_term ? 6.0F : 2.0F;
+  const float taken = margin + gap + text_width(bold, text_in_cell(entry, bold, 1e6F));
+  Words note = note_in_cell(entry, small, cell.w - taken);
+  if (entry.is_retry && !note.ends_with("retry") && cell.w >= 2.5F * size) {
+    draw_retry_sign(ui, cell.cut_right(size).center() - Vec2{2, 0}, size, color);
+    note = term_in_cell(entry, small, cell.w - taken);
+  }
+  const float room = cell.w - margin;
   const float beside = note.empty() ? 0 : text_width(small, note) + gap;
   const Words text = text_in_cell(entry, bold, room - beside);
   if (text.empty())
-    return draw_text(ui.list(), bold, cell.center(), note_in_cell(entry, bold, room), Align::Center);
+    return draw_text(ui.list(), bold, cell.center(), term_in_cell(entry, bold, room), Align::Center);
   const float width = text_width(bold, text);
   const Vec2 left = cell.center() - Vec2{(width + beside) / 2, 0};
   const bool is_bare = note == digits(entry.term.value());
@@ -105,7 +127,14 @@ constexpr float kStackDepth = 4;  // px
 }  // namespace
 
 void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
-  (is_high(cell, size) ? write_high_cell : write_low_cell)(ui, entry, cell, size, color);
+  is_high(cell, size) ? write_high_cell(ui, entry, cell, size, color)
+                      : write_low_cell(ui, entry, cell, size, color);
+}
+
+Words first_that_fits(const Pen& pen, std::initializer_list<Words> texts, float width) {
+  const auto* found = std::find_if(texts.begin(), texts.end(),
+                                   [&](const Words& text) { return text_width(pen, text) <= width; });
+  return found == texts.end() ? Words() : *found;
 }
 
 void draw_snapshot_shape(Ui& ui, const Rect& block) {
@@ -126,9 +155,7 @@ void draw_snapshot_block(Ui& ui, const MemberView& member, raft::Index index, co
   const float room = block.w - kStackDepth - 4;
   const Vec2 at = block.center() + Vec2{kStackDepth / 2, 0};
   const auto longest = [&](std::initializer_list<Words> texts) {
-    const auto* found = std::find_if(texts.begin(), texts.end(),
-                                     [&](const Words& text) { return text_width(small, text) <= room; });
-    return found == texts.end() || small.size < 0.8F * size ? Words() : *found;
+    return small.size < 0.8F * size ? Words() : first_that_fits(small, texts, room);
   };
   // A log may keep entries that its snapshot has too. The state is then not that of `index`.
   const Words saved = digits(member.saved_index.value());
@@ -221,7 +248,7 @@ float refill_of(Ui& ui, const MemberView& member) {
   constexpr float kRefillS = 0.9F;
   const float share = ui.changed("refill." + digits(member.id.value()),
                                  member.process == Process::Crashed ? 1 : 0, kRefillS);
-  return share * share * (3 - 2 * share);
+  return eased(share);
 }
 
 Lowered::~Lowered() {

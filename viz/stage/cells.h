@@ -1,6 +1,7 @@
 #pragma once
 // The small parts of a server's state. They look the same in the ring, in the rows and in the Logs tab.
 
+#include <initializer_list>
 #include <span>
 
 #include "viz/drawing/ui.h"
@@ -15,8 +16,13 @@ inline constexpr float kCellCorner = 5;
 void draw_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
 // An entry that its log has lost, struck out. It is red if it was committed.
 void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
-// Only the text and the term.
+// Only the text, the term and the mark of a retry.
 void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color);
+
+// The first of the texts that fits; empty if none does.
+Words first_that_fits(const Pen& pen, std::initializer_list<Words> texts, float width);
+// An animation's progress, 0..1, with a slow start and a slow end.
+constexpr float eased(float share) { return share * share * (3 - 2 * share); }
 
 // A stack of cells, without words.
 void draw_snapshot_shape(Ui& ui, const Rect& block);

@@ -201,13 +201,11 @@ Words vote_on_disk(const DiskStrip& strip, const Pen& pen, float width) {
   const Words term = "term " + digits(strip.log.term.value());
   const bool has_voted = strip.log.vote != raft::kNone;
   const Words name = has_voted ? server_name(strip.stage.frame, strip.log.vote) : Words();
-  const std::array forms{term + (has_voted ? ", voted for " + name : Words(", no vote")),
-                         term + (has_voted ? ", vote " + name : Words(", no vote")),
-                         has_voted ? "vote " + name : term};
-  for (const Words& words : forms) {
-    if (text_width(pen, words) <= width) return words;
-  }
-  return {};
+  return first_that_fits(
+      pen,
+      {term + (has_voted ? ", voted for " + name : Words(", no vote")),
+       term + (has_voted ? ", vote " + name : Words(", no vote")), has_voted ? "vote " + name : term},
+      width);
 }
 
 // The note comes first, and the term and the vote get the rest.

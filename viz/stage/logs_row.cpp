@@ -105,10 +105,7 @@ void draw_ghosts(const LogRow& row, Ui& ui) {
 void write_in_box(const LogRow& row, const Rect& box, std::initializer_list<Words> texts, Ui& ui) {
   const Pen pen = ui.medium(row.matrix.text_size(), ui.theme().text);
   const Rect seen = common(box, row.area);
-  for (const Words& words : texts) {
-    if (text_width(pen, words) + 6 <= seen.w)
-      return draw_text(ui.list(), pen, seen.center(), words, Align::Center);
-  }
+  draw_text(ui.list(), pen, seen.center(), first_that_fits(pen, texts, seen.w - 6), Align::Center);
 }
 
 // A new block shrinks from the columns that it replaces. A line stays in their place.
@@ -122,7 +119,7 @@ void draw_snapshot(const LogRow& row, Ui& ui) {
   const float begin = std::max(row.matrix.left, row.area.x + 4);
   const float rest = std::max(0.0F, box.x - begin);
   if (rest > 8) line(ui.list(), {begin, box.center().y}, {box.x, box.center().y}, ink(ui.theme().line), 2);
-  const float unfolded = rest * (1 - share * share * (3 - 2 * share));
+  const float unfolded = rest * (1 - eased(share));
   box = common({box.x - unfolded, box.y, box.w + unfolded, box.h}, row.area);
   if (box.w < 3 * kCellCorner) return;
   draw_snapshot_block(ui, row.member, index, box, row.matrix.text_size());

@@ -11,12 +11,14 @@ namespace raftarium::viz {
 namespace {
 
 struct CellScreen : Screen {
-  CellScreen(const std::string& actions, const std::string& arrangement, Vec2 size = {1280, 800})
+  CellScreen(const std::string& actions, const std::string& arrangement, Vec2 size = {1280, 800},
+             const std::string& cluster = "")
       : Screen(size) {
     REQUIRE(app()
                 .open_text("cells.json",
                            R"({"raftarium": 8, "title": "T", "seed": 1, "duration": "20s",
-                               "cluster": {"members": 5},
+                               "cluster": {"members": 5)" +
+                               cluster + R"(},
                                "actions": [{"at": "20ms", "do": "timeout", "node": "S1"}, )" +
                                actions + "]}")
                 .ok());
@@ -114,10 +116,35 @@ TEST_SUITE("cells") {
     screen.app().ui().set_reads(true);
     screen.go_to(450'000);
     EXPECT(screen.words_in("log.1.3") == "y=0\nterm 1\n");
+    EXPECT_FALSE(screen.has("retry_sign"));
     screen.go_to(9'000'000);
     EXPECT(screen.words_in("log.3.4") == "x=3\nterm 2\n");
-    EXPECT(screen.words_in("log.3.5") == "y=0\nretry\n");
+    EXPECT(screen.words_in("log.3.5") == "y=0\nterm 2\n");
+    EXPECT(screen.has("retry_sign"));
     EXPECT(screen.read(Area::Stage).find("5: y=0, term 2, retry") != std::string::npos);
+  }
+
+  TEST_CASE("a retry that reaches an old leader is marked there, and not in the later term") {
+    CellScreen screen(
+        R"({"at": "300ms", "do": "isolate", "node": "S1"}, {"at": "310ms", "do": "timeout", "node": "S5"},
+        {"at": "400ms", "do": "put", "key": "x", "value": "1", "through": "S5"},
+        {"at": "500ms", "do": "isolate", "node": "S5"}, {"at": "510ms", "do": "put", "key": "y", "value": "2"})",
+        "rows", {1280, 800}, R"(, "pre_vote": false, "check_quorum": false, "election_timeout": "30s")");
+    const auto last_of = [&](std::size_t i) { return screen.frame().members[i].entries.back(); };
+    screen.go_to(600'000);
+    REQUIRE(last_of(4).text == "y=2");
+    REQUIRE(last_of(0).text != "y=2");
+    screen.go_to(9'000'000);
+    const Frame frame = build_frame(screen.timeline());
+    const auto first_attempt_at = [&](std::size_t i) {
+      const std::vector<EntryView>& log = frame.members[i].entries;
+      const auto found =
+          std::find_if(log.begin(), log.end(), [](const EntryView& one) { return one.text == "y=2"; });
+      REQUIRE(found != log.end());
+      return *found;
+    };
+    EXPECT(first_attempt_at(0).is_retry);
+    EXPECT_FALSE(first_attempt_at(4).is_retry);
   }
 
   TEST_CASE("a retry is recognised with and without a session") {
