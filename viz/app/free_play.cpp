@@ -8,6 +8,11 @@
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
+namespace {
+
+constexpr const char* kWatchFor = "Watch for this: “";
+
+}  // namespace
 
 void FreePlay::next() {
   if (shows_known_bugs()) return bench().notices().report(use_current_engine(bench()));
@@ -99,6 +104,7 @@ bool FreePlay::stop_at_mark(const lab::Mark& mark, std::uint32_t breakpoints) {
 
 void FreePlay::stop_at(const lab::MomentPlace& moment) {
   timeline().seek_moment(moment);
+  if (bench().chrome().notice.starts_with(kWatchFor)) bench().notices().dismiss();
   bench().playback().pause();
   const lab::NamedMoment& named = timeline().scenario().moments[moment.number];
   const std::size_t count = timeline().scenario().moments.size();
@@ -202,7 +208,7 @@ void FreePlay::run_up_to_first_moment() {
     timeline().seek_time(first.time_us - timeout_us / 2);
     bench().source().rebuild();
   }
-  bench().say("Watch for this: “" + scenario.moments[first.number].name + "”." +
+  bench().say(kWatchFor + scenario.moments[first.number].name + "”." +
                   (skips ? " The timeline has what was skipped." : ""),
               false);
   run_up_us_ = first.time_us;

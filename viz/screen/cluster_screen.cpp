@@ -40,9 +40,11 @@ RulesLooking ClusterScreen::rules_looking() const {
 void ClusterScreen::handle_keys(Ui& ui, KeyScope keys) {
   const Frame& shown = frame();
   if (!selection_.chosen) {
-    // Show the leader until the user selects something.
+    // Show the leader until the user selects something. The Disk tab shows the disk that matters, if one does.
     const MemberView* leader = current_leader(shown);
     selection_.member = leader != nullptr ? leader->id : raft::kNone;
+    if (selection_.tab == Tab::Disk && selection_.dock.is_shown && shown.notable_disk != raft::kNone)
+      selection_.member = shown.notable_disk;
   }
   const std::optional<Card>& card = chrome_.card;
   const bool has_card = card && card->shape != Card::Shape::Suggestions && is_about_runs(chrome_.view);

@@ -203,9 +203,9 @@ void arrange_strip(const Stage& stage, const MemberView& member, const Rect& roo
   if (block > 0) state.snapshot = {state.cell.x - before, state.cell.y, block - kStripGap, state.cell.h};
 }
 
-void draw_strip_indexes(const Stage& stage, std::size_t i) {
+// `foot`: the y at which the line of indexes ends.
+void draw_strip_indexes(const Stage& stage, std::size_t i, float foot) {
   Ui& ui = stage.ui;
-  const MemberView& member = stage.frame.members[i];
   const StatePlaces& state = stage.states[i];
   const Pen pen = ui.regular(stage.small, ui.theme().muted);
   const float heading = stage.kept.plate.heading;
@@ -215,12 +215,9 @@ void draw_strip_indexes(const Stage& stage, std::size_t i) {
     const Words named = "index " + number;
     const bool is_named =
         index == state.first && state.snapshot.empty() && text_width(pen, named) <= cell.w + stage.small;
-    draw_text(ui.list(), pen, {cell.center().x, cell.y - heading / 2 - 2}, is_named ? named : number,
+    draw_text(ui.list(), pen, {cell.center().x, foot - heading / 2 - 2}, is_named ? named : number,
               Align::Center);
   }
-  if (state.last < member.status.last_index)
-    draw_text(ui.list(), pen, {stage.cell_of(i, state.last).right() + kStripGap, state.cell.center().y},
-              "…");
 }
 
 void draw_before_strip(const Stage& stage, const MemberView& member, const StatePlaces& state) {
@@ -253,10 +250,12 @@ void draw_strip(const Stage& stage, std::size_t i) {
   const StatePlaces& state = stage.states[i];
   const bool has_disk = has_disk_below(stage, i);
   const float refill = has_disk ? refill_of(ui, member) : 1;
+  const Pen pen = ui.regular(stage.small, ui.theme().muted);
   if (has_disk && member.process == Process::Crashed) {
-    draw_strip_indexes(stage, i);
-    return draw_text(ui.list(), ui.regular(stage.small, ui.theme().muted),
-                     {state.disk.center().x, state.cell.center().y}, kEmptyMemory, Align::Center);
+    // The indexes are now those of the disk, so they stand right above it.
+    draw_text(ui.list(), pen, {state.disk.center().x, state.cell.center().y - stage.kept.plate.heading},
+              kEmptyMemory, Align::Center);
+    return draw_strip_indexes(stage, i, state.disk.y);
   }
   const Lowered lowered(ui, state.cell.h * (1 - refill));
   draw_before_strip(stage, member, state);
@@ -273,7 +272,10 @@ void draw_strip(const Stage& stage, std::size_t i) {
       fill(ui.list(), cell, ink(ui.theme().line), kCellCorner);
     }
   }
-  draw_strip_indexes(stage, i);
+  draw_strip_indexes(stage, i, state.cell.y);
+  if (state.last < member.status.last_index)
+    draw_text(ui.list(), pen, {stage.cell_of(i, state.last).right() + kStripGap, state.cell.center().y},
+              "…");
   for (const CellMark& mark : marks_of(stage.decision)) {
     const Rect first = stage.cell_of(i, std::max(mark.first, state.first));
     const Rect last = stage.cell_of(i, std::min(mark.last, state.last));

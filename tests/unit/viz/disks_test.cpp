@@ -177,6 +177,35 @@ TEST_SUITE("disks on the stage") {
     }
   }
 
+  TEST_CASE("A torn write says what to watch for until it happens, and Disk then shows the torn server") {
+    Screen screen;
+    REQUIRE(screen.app().open("torn_write").ok());
+    screen.app().set_playing(true);
+    bool has_said = false;
+    for (int i = 0; screen.draw(1, 0.1), screen.view("playing") == "true"; ++i) {
+      REQUIRE(i < 100);
+      has_said = has_said || screen.view("notice").starts_with("Watch for this");
+    }
+    EXPECT(has_said);
+    EXPECT(screen.view("notice") == "");
+    screen.click("tab.disk");
+    EXPECT(screen.frame().disk->member == raft::NodeId(3));
+  }
+
+  TEST_CASE("in the ring, a crashed server's indexes stand between its empty memory and its disk") {
+    DiskScreen screen(kThree, kTear, false);
+    screen.go_to(1070);
+    const std::vector<NotedText> all = screen.written();
+    const auto memory = std::find_if(all.begin(), all.end(),
+                                     [](const NotedText& one) { return one.text == "memory is empty"; });
+    REQUIRE(memory != all.end());
+    const Rect strip = screen.region("disk.strip.3");
+    const Rect between{strip.x, memory->at.y + 8, strip.w, strip.y - memory->at.y - 8};
+    EXPECT(std::any_of(all.begin(), all.end(), [&](const NotedText& one) {
+      return one.text == "index 1" && between.contains(one.at);
+    }));
+  }
+
   TEST_CASE("the story leaves out the padding of a long value") {
     DiskScreen screen(kThree,
                       base::text(R"(, {"at": "200ms", "do": "put", "key": "x", "value": "2)",

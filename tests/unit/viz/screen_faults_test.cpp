@@ -67,6 +67,7 @@ TEST_SUITE("faults") {
   TEST_CASE("a disk is full, fails, lies, and is replaced") {
     ClusterWithFaults cluster;
     cluster.click("tab.disk");
+    EXPECT(cluster.region("act.disk.kill").y == cluster.region("act.disk.slow").y);
     cluster.click("act.disk.lie");
     EXPECT(cluster.member().disk.syncs_lie);
     cluster.click("act.disk.lie");
@@ -78,8 +79,9 @@ TEST_SUITE("faults") {
     cluster.click("act.disk.full");
     cluster.key(ImGuiKey_R);
     EXPECT(cluster.member().process == Process::Running);
-    for (const char* fail : {"act.disk.fail_sync", "act.disk.fail_write"}) {
+    for (const char* fail : {"menu.disk.fail_sync", "menu.disk.fail_write"}) {
       CAPTURE(std::string(fail));
+      cluster.click("disk.rare");
       cluster.click(fail);
       REQUIRE(cluster.member().next_faults.size() == 1);
       EXPECT(cluster.member().next_faults[0].second == storage::DiskFault::Error);

@@ -207,10 +207,12 @@ Words summary_of(const DiskView& disk, const MemberView& member) {
          " not synced. A power failure may lose " + (one ? "it." : "them.");
 }
 
-// Leaves out offers that open a form, because the records need the room. The member's menu has them.
-std::vector<Offer> pressed_at_once(std::vector<Offer> offers) {
-  offers.erase(std::remove_if(offers.begin(), offers.end(), [](const Offer& offer) { return offer.asks; }),
-               offers.end());
+// Leaves out forms and rare faults, because the records need the room. The member's menu has them.
+std::vector<Offer> usual_offers(const MemberView& member) {
+  std::vector<Offer> offers = disk_offers(member);
+  std::erase_if(offers, [](const Offer& offer) {
+    return offer.asks || offer.command.kind == sim::Command::Kind::FailDisk || offer.name == "disk.flaky";
+  });
   return offers;
 }
 
@@ -235,12 +237,18 @@ void draw_disk(const Frame& frame, Selection& selection, CommandSink& commands, 
   draw_text(ui.list(), name, {rest.x + 4, rest.y + 13}, who);
   Offers& kept = ui.kept<Offers>();
   if (kept.version != frame.version || kept.member != member->id)
-    kept = {frame.version, member->id, pressed_at_once(disk_offers(*member)), std::nullopt, {}};
+    kept = {frame.version, member->id, usual_offers(*member), std::nullopt, {}};
   const std::vector<Offer>& offers = kept.disk;
   const float after_name = rest.x + text_width(name, who) + 18;
-  const float end = ui.narrow() || selection.guide.is_answer()
-                        ? rest.y + 24
-                        : draw_row(offers, asked, ui, rest, after_name);
+  float end = rest.y + 24;
+  if (!ui.narrow() && !selection.guide.is_answer()) {
+    constexpr const char* kRare = "Rare faults …";
+    Rect row{rest.x, rest.y, rest.w, 26};
+    const Rect rare = row.cut_right(ui.button_width(kRare));
+    end = draw_row(offers, asked, ui, row, after_name);
+    if (ui.button(rare, {"disk.rare", kRare, text::kChanceMenu, "", Icon::None, Button::Style::Ghost}))
+      selection.ask_for_menu(MenuPage::DiskRare, member->id, {rare.x, rare.bottom()});
+  }
   rest.cut_top(end - rest.y + 4);
   const bool calm = disk.damage.empty() && disk.unsynced == 0;
   const Pen summary = ui.regular(type::kSmall, calm ? theme.muted : theme.warning);
