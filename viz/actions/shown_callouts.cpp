@@ -40,18 +40,18 @@ void add_variables(const CalloutContext& context, const MemberView& member, Pass
   const bool is_deciding = decision != nullptr && decision->server == member.id;
   const bool is_in_step = decision != nullptr && decision->centers_on(member.id);
   const raft::NodeId vote = member.status.hard_state.vote;
-  const bool is_asked = context.is_selected ||
-                        (is_in_step && asks_for(context.guide, context.decision, lab::StageDetail::Votes) &&
-                         !is_leader(member));
+  const bool is_asked =
+      is_in_step && asks_for(guide, decision, lab::StageDetail::Votes) && !is_leader(member);
   const bool is_of_step =
       is_deciding && decision->turns_on_vote && (vote != raft::kNone || !guide.is_answer());
-  if (member.known.last_index &&
-      (is_asked || is_of_step || (guide.votes && vote != raft::kNone && vote != member.id))) {
+  if (member.known.last_index && (context.is_selected || is_asked || is_of_step ||
+                                  (guide.votes && vote != raft::kNone && vote != member.id))) {
     const Words name = vote == raft::kNone ? Words("none") : server_name(context.frame, vote);
+    // A vote that the step is not about is quiet, or it would seem to continue a tag such as "has just crashed".
     rows.push_back({Kind::Vote,
                     (guide.plain ? "voted for " : "votedFor ") + name,
                     {},
-                    is_of_step || is_in_step ? Tone::Normal : Tone::Quiet});
+                    is_of_step || is_asked || (is_in_step && guide.votes) ? Tone::Normal : Tone::Quiet});
   }
   if (!context.in_rows && !member.harm.value.empty()) {
     rows.push_back(

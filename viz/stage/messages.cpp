@@ -55,6 +55,11 @@ bool is_pointed_at(const Stage& stage, const MessageView& view) {
       });
 }
 
+bool is_in_vain(const Stage& stage, const MessageView& view) {
+  const MemberView* receiver = find_member(stage.frame, view.message.to);
+  return view.doomed || (receiver != nullptr && receiver->process == Process::Crashed);
+}
+
 // 0 for a message that may not lead.
 int rank_of(const Stage& stage, const MessageView& view) {
   const raft::Message& m = view.message;
@@ -79,10 +84,11 @@ int rank_of(const Stage& stage, const MessageView& view) {
                           stage.asks_for(lab::StageDetail::Fields);
     if (!decision->involves(m.from) || (is_chatter && !is_asked)) return 0;
   }
-  if (is_routine(view)) return is_reply || view.doomed ? 0 : 1;
-  if (m.type == raft::MessageType::MsgSnap && !view.doomed) return kPointedRank - 1;
+  const bool is_lost = is_in_vain(stage, view);
+  if (is_routine(view)) return is_reply || is_lost ? 0 : 1;
+  if (m.type == raft::MessageType::MsgSnap && !is_lost) return kPointedRank - 1;
   // A message that is lost says less than any that arrives.
-  return view.doomed ? (is_reply ? 2 : 3) : !is_reply ? 6 : is_verdict ? 5 : 4;
+  return is_lost ? (is_reply ? 2 : 3) : !is_reply ? 6 : is_verdict ? 5 : 4;
 }
 
 // A step shows only the requests that it has sent. The others appear when the pointer comes near.

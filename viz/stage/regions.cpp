@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 #include "viz/frame/find.h"
 #include "viz/stage/parts.h"
@@ -77,19 +78,22 @@ std::optional<int> receiving_side(const Stage& stage, const Border& cut) {
 
 // Arrows through the border, in the direction that is open.
 void draw_open_direction(const Stage& stage, const Border& cut, int receiver) {
-  constexpr float kPitch = 64;  // px
-  constexpr float kReach = 13;
-  float along = kPitch / 2;
+  constexpr float kSearchStep = 4;  // px; an arrow whose place is taken moves on to the next free one
+  const float pitch = stage.ui.narrow() ? 36 : 64;
+  const float reach = stage.ui.narrow() ? 9 : 13;
+  float along = pitch / 2;
   for (std::size_t i = 1; i < cut.line.size(); ++i) {
     const Vec2 way = cut.line[i] - cut.line[i - 1];
-    for (; along < length(way); along += kPitch) {
+    for (; along < length(way); along += kSearchStep) {
       const Vec2 at = cut.line[i - 1] + normalised(way) * along;
-      Vec2 across = left_of(normalised(way)) * kReach;
+      Vec2 across = left_of(normalised(way)) * reach;
       const IslandRegion* region = region_at(stage, at + across * 0.25F);
-      if (region == nullptr || !stage.placer.is_free(box_around(at, {kReach, 2 * kReach}))) continue;
+      const Rect box = box_around(at, {2 * std::fabs(across.x) + 6, 2 * std::fabs(across.y) + 6});
+      if (region == nullptr || !stage.placer.is_free(box)) continue;
       if (static_cast<int>(region->island) != receiver) across = across * -1;
       draw_stage_line(stage, std::array{at - across, at + across}, {ink(stage.ui.theme().warning), 2, 9});
-      stage.ui.region("open_direction", box_around(at, {kReach, kReach}));
+      stage.ui.region("open_direction", box);
+      along += pitch - kSearchStep;
     }
     along -= length(way);
   }

@@ -216,6 +216,21 @@ TEST_SUITE("mechanisms") {
     EXPECT(screen.words_in("one_way.1") == "can send, but not receive\n");
   }
 
+  TEST_CASE("a request for votes has its label on the way to a running server") {
+    MechanismScreen screen(five_servers(
+        R"(, "pre_vote": false, "check_quorum": false)",
+        R"({"at": "1ms", "do": "crash", "node": "S1"}, {"at": "10ms", "do": "timeout", "node": "S3"})"));
+    screen.find_label("vote?");
+    for (const MessageView& view : screen.frame().messages) {
+      if (screen.region("stage.leading")
+              .contains(screen.region(base::text("message.", view.id)).center())) {
+        EXPECT(view.message.to != raft::NodeId(1));
+        return;
+      }
+    }
+    FAIL("no message has the label");
+  }
+
   TEST_CASE("a read that waits behind a write has the tally") {
     MechanismScreen screen(
         five_servers(R"(, "check_quorum": false)", R"({"at": "1ms", "do": "timeout", "node": "S1"},

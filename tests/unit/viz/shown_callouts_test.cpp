@@ -50,6 +50,22 @@ TEST_SUITE("shown callouts") {
     EXPECT(one.shown() == "times out; 1 of 5 votes");
   }
 
+  TEST_CASE("a selected server's vote is quiet beside a tag that has nothing to do with it") {
+    CalloutCase one;
+    one.context.is_selected = true;
+    one.step_at(2);
+    one.step.gist.tag = "has just crashed";
+    const auto tone_of_vote = [&] {
+      for (const Callout& row : shown_callouts(one.context, one.candidate)) {
+        if (row.kind == Callout::Kind::Vote) return row.tone;
+      }
+      return Callout::Tone::Harm;
+    };
+    EXPECT(tone_of_vote() == Callout::Tone::Quiet);
+    one.step.turns_on_vote = true;
+    EXPECT(tone_of_vote() == Callout::Tone::Normal);
+  }
+
   TEST_CASE("a step's own tally replaces the server's") {
     CalloutCase one;
     one.step_at(2);
