@@ -38,11 +38,13 @@ Consequence consequence_of_write(const Frame& frame, const RequestView& write, c
   if (write.status == sim::RequestState::Refused) return {subject + " was refused.", kAskWrite};
   if (write.status == sim::RequestState::Unknown)
     return {subject + " got no result, so its client does not know the outcome.", kAskTimeout};
-  if (write.open && server != nullptr && server->leads_minority)
+  // A write has its index once it is committed, while the reply may still be on its way.
+  const bool waits = write.open && write.index.is_zero();
+  if (waits && server != nullptr && server->leads_minority)
     return {
         subject + " waits: " + server_name(frame, server->id) + " " + reach_of_leader(frame, *server) + ".",
         kAskMajority};
-  if (write.open) return {subject + " is under way, and needs a majority of the servers.", kAskWrite};
+  if (waits) return {subject + " is under way, and needs a majority of the servers.", kAskWrite};
   if (deposed == nullptr) return {subject + " is committed: a majority has stored it.", kAskWrite};
   return {subject + " is committed, while the old leader " + server_name(frame, deposed->id) +
               " still thinks that it leads.",

@@ -1,6 +1,7 @@
 // Links: the route between each two servers. One is drawn only under traffic, under a fault or under the pointer.
 
 #include <algorithm>
+#include <optional>
 
 #include "viz/frame/find.h"
 #include "viz/stage/parts.h"
@@ -12,6 +13,22 @@ constexpr float kLaneOffset =
     5;  // px to the right of the middle, so that oncoming messages pass each other
 constexpr float kNearSender =
     0.14F;  // share of a link at which it can be clicked, and at which a cut ends it
+
+// For a server whose plate is between it and the clients: the curve passes below the plate, and arrives from below.
+// It may pass behind other things, but its arrowhead is in sight.
+std::optional<Curve> route_from_below(const Stage& stage, Vec2 to, float reach) {
+  const Vec2 start{nearest_in(stage.client.inset(12, 0), to).x, stage.client.bottom() + 3};
+  const Vec2 end = to + normalised({start.x > to.x ? 0.4F : -0.4F, 1}) * reach;
+  for (const float clear_from : {0.05F, 0.7F}) {
+    for (const float depth : {0.5F, 1.0F, 1.5F, 2.0F, 3.0F}) {
+      const float y = end.y + depth * reach;
+      const Curve curve{start, {start.x, y}, {mix(start, end, 0.9F).x, y}, end};
+      if (stage.placer.is_clear(curve.points(clear_from)) && stage.area.contains(curve.at(0.7F)))
+        return curve;
+    }
+  }
+  return std::nullopt;
+}
 
 // The flattest arc that passes no server and no plate. If there is none, the line passes behind them.
 // `leave`: the radius of the sender, which is 0 for the clients.
@@ -32,7 +49,9 @@ Curve route_in_ring(const Stage& stage, Vec2 from, Vec2 to, float leave) {
         stage.area.contains(curve.at(0.5F)))
       return curve;
   }
-  return bent(0);
+  const Curve straight = bent(0);
+  if (leave > 0 || stage.placer.is_clear(straight.points(0.85F))) return straight;
+  return route_from_below(stage, to, reach).value_or(straight);
 }
 
 // All arcs lie to the left of the servers. Longer ways and ways down take the outer ones.

@@ -1,9 +1,11 @@
 // The main actions of a server or a message, as buttons at the place where it was clicked. They stay there,
-// and labels give way to them. An action that is no longer possible keeps its place, and is disabled.
+// and labels give way to them. An action that is no longer possible keeps its place, and is disabled. Only Crash
+// and Restart share a place.
 
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <utility>
 
 #include "viz/actions/acts.h"
 #include "viz/actions/controls.h"
@@ -15,6 +17,8 @@ namespace {
 
 constexpr std::array kMainActs{Act::Crash,   Act::Restart, Act::Resume,
                                Act::Isolate, Act::Timeout, Act::Propose};
+constexpr double kLateClickS =
+    0.5;  // a click this soon after a button has changed was meant for the old one
 
 Pen offer_pen(const Stage& stage, Rgb color = 0) { return stage.ui.medium(stage.small, color); }
 
@@ -33,19 +37,43 @@ std::uint32_t possible_acts(const Stage& stage, const MemberView& member) {
   return acts;
 }
 
+bool is_free_play(const Stage& stage) { return stage.frame.editable && !stage.selection.guide.leads(); }
+
+// A snapshot is offered once a client has given it something to hold, and a tear while the disks are in view.
+void add_disk_offers(Stage& stage, const MemberView& member, bool is_opening) {
+  using Kind = sim::Command::Kind;
+  OfferBar& bar = stage.kept.bar;
+  const bool runs = member.process == Process::Running;
+  if (is_opening && runs && is_free_play(stage)) {
+    bar.has_snapshot = !stage.frame.requests.empty();
+    bar.has_tear = stage.shows_disks;
+  }
+  if (bar.has_snapshot)
+    stage.offers.push_back({"offer.snapshot", "Snapshot", about(Kind::Snapshot, member.id),
+                            runs && member.status.applied > member.saved_index});
+  if (bar.has_tear)
+    stage.offers.push_back({"offer.tear_write", "Tear a write", about(Kind::TearWrite, member.id), runs});
+}
+
 void add_member_offers(Stage& stage, const MemberView& member, bool is_opening) {
-  std::uint32_t& shown = stage.kept.bar.acts;
+  OfferBar& bar = stage.kept.bar;
+  const bool is_down = member.process == Process::Crashed;
+  if (is_down != std::exchange(bar.is_down, is_down) && !is_opening) bar.swapped_s = ImGui::GetTime();
   const std::uint32_t possible = possible_acts(stage, member);
   for (const Act act : kMainActs) {
-    if (((is_opening ? possible : shown) & bit_of(act)) == 0) continue;
+    const bool is_power = act == Act::Crash || act == Act::Restart;
+    const std::uint32_t bit = bit_of(is_power ? Act::Crash : act);
+    const bool is_possible = (possible & bit_of(act)) != 0;
+    if ((!is_possible && (is_opening || is_power)) || (!is_opening && (bar.acts & bit) == 0)) continue;
     sim::Command command = command_for(stage.frame, act, member.id);
-    const bool is_enabled = (possible & bit_of(act)) != 0 && stage.selection.offers(command.kind);
+    const bool is_enabled = is_possible && stage.selection.offers(command.kind);
     if (is_opening && !is_enabled) continue;
-    shown |= bit_of(act);
+    bar.acts |= bit;
     const Control& control = control_of(act);
     stage.offers.push_back(
-        {Words("offer.") + control.name, control.words(), std::move(command), is_enabled});
+        {Words("offer.") + control.name, control.words(), std::move(command), is_enabled, is_power});
   }
+  add_disk_offers(stage, member, is_opening);
 }
 
 // Returns where the thing is, or nullopt if it has gone.
@@ -69,13 +97,16 @@ std::optional<Vec2> add_offers(Stage& stage, bool is_opening) {
 // Gives the buttons their boxes, in lines of equal width. Returns the size of the bar.
 Vec2 arrange_offers(Stage& stage, std::size_t lines, Vec2 corner = {}) {
   const float height = stage.ui.narrow() ? kTouchTarget : 32 * stage.scale();
+  const float padding = stage.ui.narrow() ? 14 : 20;
   const std::size_t in_a_line = (stage.offers.size() + lines - 1) / lines;
   Passing<float> widths(lines, 0);
   for (std::size_t i = 0; i < stage.offers.size(); ++i) {
     StageOffer& offer = stage.offers[i];
     const std::size_t line = i / in_a_line;
+    const std::string_view widest =
+        offer.is_power ? control_of(Act::Restart).words() : std::string_view(offer.label);
     offer.box = {widths[line], height * static_cast<float>(line),
-                 std::max(kTouchTarget, text_width(offer_pen(stage), offer.label) + 20), height};
+                 std::max(kTouchTarget, text_width(offer_pen(stage), widest) + padding), height};
     widths[line] += offer.box.w;
   }
   const float width = *std::max_element(widths.begin(), widths.end());
@@ -124,7 +155,8 @@ void place_bar(Stage& stage, Vec2 at) {
   const float right = at.x <= stage.area.center().x ? 1 : -1;
   float best = std::numeric_limits<float>::max();
   float rank = 0;
-  for (std::size_t lines = 1; lines <= (stage.offers.size() > 3 ? 2U : 1U); ++lines) {
+  const std::size_t count = stage.offers.size();
+  for (std::size_t lines = count > 6 ? 2 : 1; lines <= (count > 3 ? 2U : 1U); ++lines) {
     const Vec2 size = arrange_offers(stage, lines);
     const Vec2 step{right * (away + size.x / 2), down * (away + size.y / 2)};
     for (const Vec2 side : kSides) {
@@ -139,6 +171,10 @@ void place_bar(Stage& stage, Vec2 at) {
   }
 }
 
+Rect box_of_offers(const Stage& stage) {
+  return bounds_of(stage.offers.front().box, stage.offers.back().box);
+}
+
 }  // namespace
 
 void lay_out_offers(Stage& stage) {
@@ -149,9 +185,15 @@ void lay_out_offers(Stage& stage) {
       view.gesture.kind != Gesture::Kind::MoveMember && view.gesture.kind != Gesture::Kind::DrawCut;
   const bool is_opening = bar.subject != view.offers_for;
   if (is_opening) bar = {};
+  const bool was_down = bar.is_down;
   const std::optional<Vec2> at = is_wanted ? add_offers(stage, is_opening) : std::nullopt;
+  // A folded bar has done its work when the server runs again.
+  if (bar.is_folded && was_down && !bar.is_down) {
+    stage.selection.stage.offers_for = {};
+    stage.offers.clear();
+  }
   bar.subject = at ? view.offers_for : Subject{};
-  if (!at) return;
+  if (bar.subject == Subject{}) return;
   stage.offers.push_back({"offer.more", "More …", std::nullopt});
   const OfferBar::View now{stage.area, stage.rows, view.zoom, view.pan};
   const bool follows = !is_opening && (bar.view != now || (bar.follows && !(*bar.follows == *at)));
@@ -159,17 +201,22 @@ void lay_out_offers(Stage& stage) {
   bar.view = now;
   bar.follows = follows ? at : std::nullopt;
   arrange_offers(stage, bar.lines, bar.box.min());
-  stage.placer.reserve(bar.box);
+  if (bar.is_folded) stage.offers.resize(1);
+  stage.placer.reserve(box_of_offers(stage));
 }
 
 void press_offers(Stage& stage, CommandSink& commands) {
   Selection& selection = stage.selection;
+  OfferBar& bar = stage.kept.bar;
   for (StageOffer& offer : stage.offers) {
     offer.item = stage.ui.item(offer.name, offer.box);
     stage.ui.call(offer.label);
     stage.ui.listed().disabled = !offer.is_enabled;
     if (!offer.item.clicked || !offer.is_enabled) continue;
-    selection.stage.offers_for = {};
+    if (offer.is_power && ImGui::GetTime() < bar.swapped_s + kLateClickS) continue;
+    // The other buttons would cover what the crash causes.
+    bar.is_folded = offer.is_power && !bar.is_down && is_free_play(stage);
+    if (!bar.is_folded) selection.stage.offers_for = {};
     selection.menu.wanted = !offer.command;
     if (offer.command) commands.act(*offer.command);
   }
@@ -179,7 +226,7 @@ void draw_offers(const Stage& stage) {
   if (stage.offers.empty()) return;
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
-  const Rect& whole = stage.kept.bar.box;
+  const Rect whole = box_of_offers(stage);
   fill(ui.list(), whole, ink(theme.raised), kCorner + 2);
   for (const StageOffer& offer : stage.offers) {
     const Faded faded(ui, offer.is_enabled ? 1 : 0.4F);

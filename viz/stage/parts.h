@@ -63,6 +63,11 @@ struct OfferBar {
   };
   Subject subject;         // empty: the bar is closed
   std::uint32_t acts = 0;  // a bit for each Act that was possible when it opened
+  bool has_snapshot = false;
+  bool has_tear = false;
+  bool is_down = false;    // its server has crashed, so Restart has the place of Crash
+  double swapped_s = -1;   // ImGui's time when `is_down` changed last
+  bool is_folded = false;  // its Crash was pressed, and only Restart is left
   Rect box;
   std::size_t lines = 1;
   View view;
@@ -178,6 +183,7 @@ struct StageOffer {
   Words label;
   std::optional<sim::Command> command;
   bool is_enabled = true;
+  bool is_power = false;  // Crash or Restart, which is the first button
   Rect box{};
   Item item{};
 };

@@ -368,7 +368,7 @@ TEST_SUITE("calm stage") {
           EXPECT(distance_to(server.center(), all) < 2.5F * server.w);
           screen.click("offer." + offer);
           screen.come_to_rest();
-          EXPECT(screen.places_of("offer.").empty());
+          EXPECT(screen.places_of("offer.").size() == (offer == "crash" ? 1U : 0U));
           return screen.frame().members[2].process;
         };
         EXPECT(choose("crash") == Process::Crashed);
@@ -415,7 +415,7 @@ TEST_SUITE("calm stage") {
           for (const Vec2 server : screen.places_of("member.")) EXPECT_FALSE(box.contains(server));
         }
         std::set<raft::Role> roles;
-        for (screen.play(); screen.frame().time_us < 780'000; screen.draw(1, 0.08)) {
+        for (screen.play(); screen.frame().members[2].process == Process::Running; screen.draw(1, 0.08)) {
           roles.insert(screen.frame().members[2].status.soft_state.role);
           REQUIRE(buttons() == opened);
           for (const char* label : {"cargo", "stage.leading", "callouts.3"}) {
@@ -424,13 +424,49 @@ TEST_SUITE("calm stage") {
           }
         }
         EXPECT(roles.contains(raft::Role::Leader));
-        screen.click("offer.crash");  // too late, so it must not restart the server
+        screen.draw();
+        auto expected = opened;
+        expected["offer.restart"] = opened.at("offer.crash");
+        expected.erase("offer.crash");
+        EXPECT(buttons() == expected);
+        screen.quick_click("offer.restart");  // it was meant for Crash
+        screen.come_to_rest();
         EXPECT(screen.frame().members[2].process == Process::Crashed);
-        EXPECT(buttons() == opened);
-        screen.click("member.3");
-        EXPECT((screen.has("offer.restart") && !screen.has("offer.crash")));
+        screen.click("offer.restart");
+        screen.come_to_rest();
+        EXPECT(screen.frame().members[2].process == Process::Running);
       }
     }
+  }
+
+  TEST_CASE("Restart takes the place of a pressed Crash, and a double click does not press it") {
+    CalmScreen screen;
+    for (const Vec2 size : {kCalmWindows[0], kCalmWindows[1]}) {
+      screen.resize(size);
+      screen.open(calm_scenario(5, ""), "ring", 500'000);
+      screen.click("member.3");
+      const Rect place = screen.region("offer.crash");
+      screen.click("offer.crash");
+      EXPECT(screen.region("offer.restart") == place);
+      screen.quick_click("offer.restart");
+      EXPECT(screen.frame().members[2].process == Process::Crashed);
+      screen.click("offer.restart");
+      EXPECT(screen.frame().members[2].process == Process::Running);
+      EXPECT(screen.places_of("offer.").empty());
+    }
+  }
+
+  TEST_CASE("in a low window, the client's line reaches a server whose log is in its way") {
+    CalmScreen screen;
+    screen.resize({1366, 650});
+    screen.open(calm_scenario(5, R"(, {"at": "500ms", "do": "isolate", "node": "S1"},
+        {"at": "500ms", "do": "put", "key": "x", "value": "1", "through": "S1"})"),
+                "ring", 540'000);
+    screen.app().workbench().selection().select_request(1);
+    screen.come_to_rest();
+    const Vec2 handle = screen.region("asked.1").center();
+    EXPECT(handle.y > screen.region("log.1.1").bottom());
+    EXPECT(screen.crossings_in_next_picture() == "");
   }
 
   TEST_CASE("in a partition, a server's Write goes to it, from its bar, its menu and its panel") {

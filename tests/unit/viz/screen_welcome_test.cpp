@@ -313,6 +313,45 @@ TEST_SUITE("the first visit") {
     }
   }
 
+  TEST_CASE("at most three gestures after Play freely cause each of the five mechanisms") {
+    struct Way {
+      std::vector<const char*> clicks;
+      const char* shows;
+    };
+    // S1 leads.
+    const std::vector<Way> ways{{{"member.2", "offer.more", "menu.disk.tear_write"}, "x=1 is torn"},
+                                {{"stage.disks", "member.2", "offer.tear_write"}, "x=1 is torn"},
+                                {{"stage.write", "member.2", "offer.snapshot"}, "x=1\nsnapshot"},
+                                {{"settings.pre_vote", "member.2", "offer.isolate"}, "term stays"},
+                                {{"settings.check_quorum", "member.1", "offer.isolate"}, "steps down"},
+                                {{"stage.read"}, "confirm"}};
+    for (const Way& way : ways) {
+      INFO(std::string(way.clicks.front()), ", ", std::string(way.shows));
+      EXPECT(way.clicks.size() <= 3);
+      FirstPlayer visitor;
+      REQUIRE(visitor.leader() == "S1");
+      for (const char* name : way.clicks) {
+        visitor.wait_until([&] {
+          return visitor.has(name) && (std::string(name) != "offer.snapshot" ||
+                                       visitor.element(Listed::Role::Button, "Snapshot") != nullptr);
+        });
+        visitor.click(name);
+      }
+      visitor.wait_until([&] { return visitor.words_in("stage").find(way.shows) != std::string::npos; });
+    }
+  }
+
+  TEST_CASE("the card calls a write committed as soon as the leader has committed it") {
+    FirstPlayer visitor;
+    visitor.click("card.try.0");
+    visitor.wait_until(
+        [&] { return !current_leader(visitor.frame())->status.hard_state.commit.is_zero(); });
+    visitor.app().set_playing(false);
+    visitor.draw(2);
+    REQUIRE(visitor.frame().requests.back().open);
+    EXPECT(visitor.says("is committed"));
+  }
+
   TEST_CASE("the card says what each button has caused, and leads on to the course") {
     for (const Vec2 size : {Vec2{1366, 650}, {390, 844}}) {
       FirstPlayer visitor(size);
