@@ -265,6 +265,12 @@ TEST_CASE("a first log is not lost as the commands of a title, or as a title") {
   }
 }
 
+TEST_CASE("a row with a name and square brackets is never ignored") {
+  for (const char* text : {"alice: [x]\nbob: [1 2]\ncarol: [1]", "Leader [2 2]\nFollower A [conflict 2]",
+                           "Leader: [??]\nFollower A: [1, 2]\nFollower B: [1]"})
+    EXPECT_MESSAGE(!parse_table(text).ok(), std::string(text));
+}
+
 TEST_CASE("a line that reports a crash is refused, unless the server's row has it too") {
   for (const std::string line :
        {"Crashed: S1", "Down: 1", "Offline: Server 1", "The crashed server is S1."}) {

@@ -96,11 +96,10 @@ EntryRun run_at(const Tokens& tokens, std::size_t at) {
   return run;
 }
 
-// "-", "[]", "(empty)", "[? 3]", and after a mark "same as above": a log that does not begin with a term.
+// "-", "[]", "(empty)", "[x]", and after a mark "same as above": a log that does not begin with a term.
 bool stands_for_log(const Tokens& tokens, std::size_t at, bool follows_mark) {
   const Token& token = tokens[at];
-  if (token.bracket == '[' && (token.text.empty() || (follows_mark && has_any(token.text, kDigits))))
-    return true;
+  if (token.bracket == '[') return true;
   if (token.meaning == Meaning::Gap && token.text.size() <= 4)  // a longer line is a border
     return follows_mark || !(tokens[at + 1].is_name() || tokens[at + 1].is_term());
   if (token.text.empty()) return false;
@@ -209,6 +208,9 @@ class DiscardChecker {
     const Token& token = tokens[at];
     const bool has_colon = tokens[at + 1].is_colon();
     const bool is_named = owner.subject == Subject::Server || owner.subject == Subject::List;
+    // "Follower A"
+    if (owner.subject == Subject::Server && owner.mark == 0 && !has_colon && token.text.size() == 1)
+      return at + 1;
     // "S1 has the log", "New node:"
     if ((token.meaning == Meaning::Filler && !has_colon) ||
         (is_named && owner.mark == 0 && token.meaning == Meaning::Log) ||
