@@ -158,20 +158,18 @@ bool is_of_kind(const lab::Mark& mark, sim::Command::Kind kind) {
   return mark.command != nullptr && mark.command->kind == kind;
 }
 
-// Sets what the server's latest marks tell. Returns its crash, if it is down or has just restarted.
+// Notes a recent restart. Returns the server's crash, if it is down or has just restarted.
 const lab::Mark* read_marks(const lab::Timeline& timeline, const Frame& frame, MemberView& member) {
   using Kind = sim::Command::Kind;
   const std::vector<lab::Mark>& marks = timeline.marks();
   StorageView& storage = member.storage;
   storage.restart_event = 0;
-  storage.tears_next_write = false;
   auto mark = std::make_reverse_iterator(std::partition_point(
       marks.begin(), marks.end(), [&](const lab::Mark& one) { return one.event <= frame.event; }));
   for (; mark != marks.rend(); ++mark) {
     const bool is_up = member.process != Process::Crashed && storage.restart_event == 0;
     if (is_up && frame.time_us - mark->time_us >= kGhostUs) break;
     if (mark->node != member.id) continue;
-    if (is_up && is_of_kind(*mark, Kind::TearWrite)) storage.tears_next_write = true;
     if (is_up && is_of_kind(*mark, Kind::Restart)) storage.restart_event = mark->event;
     if (mark->kind == lab::Mark::Kind::Crash && !is_of_kind(*mark, Kind::Pause))
       return is_of_kind(*mark, Kind::Wipe) ? nullptr : &*mark;
@@ -271,6 +269,7 @@ void add_stored_logs(const lab::Timeline& timeline, bool all, Frame& frame) {
       update_stored_log(world, member);
       take_state_from_disk(member);
     }
+    member.storage.tears_next_write = world.tears_next_write(member.id);
     update_crash(timeline, frame, member);
     const StorageView& storage = member.storage;
     const std::uint64_t news = storage.tears_next_write ? frame.event + 2
