@@ -25,16 +25,18 @@ struct CalloutStyle {
   float cost;
   bool is_floating =
       false;  // the last resort for harm: in small type, wherever there is room, with the server's name
+  bool is_bare = false;  // the last resort for essential rows: in small type, without the others
 };
-constexpr std::array<CalloutStyle, 9> kCalloutStyles{{{false, false, TallyForm::Dots, 0},
-                                                      {false, true, TallyForm::Dots, 20},
-                                                      {true, false, TallyForm::FourDots, 30},
-                                                      {true, true, TallyForm::Dots, 40},
-                                                      {true, true, TallyForm::Bar, 90},
-                                                      {true, false, TallyForm::Bar, 90},
-                                                      {true, false, TallyForm::None, 190},
-                                                      {true, true, TallyForm::None, 195},
-                                                      {true, false, TallyForm::None, 600, true}}};
+constexpr std::array<CalloutStyle, 10> kCalloutStyles{{{false, false, TallyForm::Dots, 0},
+                                                       {false, true, TallyForm::Dots, 20},
+                                                       {true, false, TallyForm::FourDots, 30},
+                                                       {true, true, TallyForm::Dots, 40},
+                                                       {true, true, TallyForm::Bar, 90},
+                                                       {true, false, TallyForm::Bar, 90},
+                                                       {true, false, TallyForm::None, 190},
+                                                       {true, true, TallyForm::None, 195},
+                                                       {true, false, TallyForm::None, 400, false, true},
+                                                       {true, false, TallyForm::None, 600, true}}};
 // A bar beside the links is better than dots on them, but those are better than a lost row.
 constexpr float kCostOfCuttingLinks = 70;
 constexpr float kCostOfBriefReason = 80;  // more than covering a wall or the links
@@ -67,6 +69,10 @@ bool has_tally(const Callout& row) { return row.tally.voters.any(); }
 bool is_essential(const Callout& row) {
   return is_read_step(row) || row.kind == Kind::Stale ||
          (row.kind == Kind::CheckQuorum && row.tone == Tone::Warning);
+}
+
+bool leaves_out(const CalloutStyle& style, const Callout& row) {
+  return style.is_bare && !is_essential(row) && row.tone != Tone::Harm;
 }
 
 Pen pen_of_callout(const Stage& stage, const Callout& row) {
@@ -108,7 +114,9 @@ void draw_bullet(const Stage& stage, const MemberView& member, const Callout& ro
 Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& row,
                   const CalloutStyle& style, const Rect& area = {}) {
   Ui& ui = stage.ui;
-  const Pen pen = style.is_floating ? ui.semibold(stage.small, ui.theme().bad) : pen_of_callout(stage, row);
+  if (leaves_out(style, row)) return {};
+  Pen pen = style.is_floating ? ui.semibold(stage.small, ui.theme().bad) : pen_of_callout(stage, row);
+  if (style.is_bare) pen.size = stage.small;
   Words text = style.is_brief && !row.brief.empty() &&
                        (row.tally.old_voters.none() || style.tally == TallyForm::None)
                    ? row.brief
@@ -296,6 +304,7 @@ void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, La
     cost += lost.tone == Tone::Harm ? kCostOfLostHarm
             : is_essential(lost)    ? 4 * kCostOfLostRow
                                     : kCostOfLostRow;
+  const float cost_of_form = style.is_bare ? cost : style.cost;
   auto* places = stage.rows ? places_in_row : explains ? places_in_ring<true> : places_in_ring<false>;
   float step = stage.rows ? 3 : 12;
   if (stage.rows && counts) places = tally_places_in_row;
@@ -308,12 +317,12 @@ void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, La
     request.candidates.push_back({box, cost + (hides ? kCostOfCuttingLinks : 0), panel.forms.size() - 1});
     cost += step;
   }
-  if (!explains || stage.rows || form.rows != panel.rows.size() || style.tally != TallyForm::None ||
-      style.is_floating)
+  if (!explains || stage.rows || (form.rows != panel.rows.size() && !style.is_bare) ||
+      style.tally != TallyForm::None || style.is_floating)
     return;
   for (const Rect& box : places_on_grid(stage, panel.member, size))
     request.candidates.push_back({box,
-                                  style.cost + kCostOfLostRow + distance_to(stage.at[panel.member], box),
+                                  cost_of_form + kCostOfLostRow + distance_to(stage.at[panel.member], box),
                                   panel.forms.size() - 1});
 }
 
@@ -341,6 +350,7 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
       size = style.is_in_line
                  ? Vec2{size.x + own.x + (count > 1 ? 2 * kCalloutGap : 0), std::max(size.y, own.y)}
                  : Vec2{std::max(size.x, own.x), size.y + own.y};
+      if (style.is_bare && !is_essential(panel.rows[count - 1])) continue;
       panel.forms.push_back({index, count});
       add_candidates(stage, panel, size, request);
     }
@@ -404,9 +414,13 @@ bool has_dropped(const Stage& stage, std::size_t member, Callout::Kind kind) {
   return std::any_of(stage.callouts.begin(), stage.callouts.end(), [&](const CalloutPanel& panel) {
     if (panel.member != member || !panel.line.empty()) return false;
     const Candidate& placed = stage.placer.placed(panel.handle);
-    const auto lost =
-        std::span(panel.rows).subspan(placed.box.empty() ? 0 : panel.forms.at(placed.form).rows);
-    return std::any_of(lost.begin(), lost.end(), [&](const Callout& row) { return row.kind == kind; });
+    for (std::size_t i = 0; i < panel.rows.size(); ++i) {
+      if (panel.rows[i].kind != kind) continue;
+      if (placed.box.empty()) return true;
+      const CalloutPanel::Form& form = panel.forms.at(placed.form);
+      if (i >= form.rows || leaves_out(kCalloutStyles.at(form.style), panel.rows[i])) return true;
+    }
+    return false;
   });
 }
 

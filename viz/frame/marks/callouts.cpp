@@ -247,6 +247,9 @@ class CalloutList {
       if (round)
         add_count(Counted::Read, "confirm the leader",
                   [&](raft::NodeId id) { return contains(round->confirmed, id); });
+    } else if (member_.step_down && read->phase == ReadView::Phase::Answered && !read->by_lease &&
+               read->mode != member::ReadMode::Serializable) {
+      return;  // its majority would seem to contradict the countdown
     } else if (read->mode == member::ReadMode::Serializable) {
       rows_.push_back({Kind::Read, "local read: nobody was asked", "local read", Tone::Warning});
     } else if (read->by_lease && read->phase != ReadView::Phase::Confirming) {
