@@ -378,6 +378,7 @@ std::string Figure::state_json() const {
       frame_.story.empty() ? Caption() : caption_for(frame_, decision_to_mark(frame_), runs);
   json.field("what", std::string_view(stands_at_it ? last->name + "." : kept(caption.what)));
   json.field("why", std::string_view(stands_at_it ? last->say : kept(caption.why)));
+  json.field("when", std::string_view(stands_at_it ? Words() : caption.when));
   json.field("moment", last != nullptr ? last->name.c_str() : "");
   json.field("notice", notice_s_ > 0 ? notice_.c_str() : "").key("offers").open('[');
   for (const Offered& offer : offers()) json.value(offer.label);

@@ -36,7 +36,8 @@ export class Controls {
     'Open', element('span', {}, ' in the laboratory'));
   #what = element('b', {}, 'Loading');
   #why = element('span');
-  #story = element('p', { class: 'story', 'aria-live': 'polite' }, this.#what, ' ', this.#why);
+  #when = element('span', { 'aria-hidden': 'true' }); // it changes with each frame
+  #story = element('p', { class: 'story', 'aria-live': 'polite' }, this.#what, ' ', this.#when, this.#why);
   #offers = element('div', { class: 'offers', role: 'group', 'aria-label': 'Actions for the selection' });
   #play = button('play', 'Play');
   #slider = element('input', { type: 'range', step: '1', 'aria-label': 'Time', value: '0' });
@@ -81,6 +82,7 @@ export class Controls {
     this.#whole.classList.toggle('led', state.follows_step);
     this.#story.classList.toggle('bad', notice !== '');
     write(this.#what, notice || state.what || state.title);
+    write(this.#when, !notice && state.when ? `(${state.when}) ` : '');
     write(this.#why, notice ? '' : state.what ? state.why : 'Press Play, or select a server.');
     this.#play.setAttribute('aria-label', (this.#play.title = playing ? 'Pause' : 'Play'));
     this.#play.querySelector('path').setAttribute('d', playing ? icons.pause : icons.play);
@@ -104,6 +106,7 @@ export class Controls {
     this.#failure = message;
     this.#story.classList.add('bad');
     write(this.#what, message);
+    write(this.#when, '');
     write(this.#why, '');
   }
 

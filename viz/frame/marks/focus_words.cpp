@@ -171,12 +171,14 @@ Words why_term_stays(const Focus& focus, const Frame& frame) {
   return {};
 }
 
+// Servers that take turns are followers in between, so only the one whose turn it is gets named.
 Caption caption_of_campaigns(const Focus& focus, const Frame& frame) {
   const bool is_one = focus.servers.count() == 1;
   const auto first = std::find_if(frame.members.begin(), frame.members.end(), [&](const MemberView& one) {
-    return is_among_servers(focus.servers, one.id);
+    return is_among_servers(focus.servers, one.id) &&
+           (is_one || one.status.soft_state.role != raft::Role::Follower);
   });
-  Caption caption{list_of_servers(frame, focus.servers) + (is_one ? " keeps" : " keep")};
+  Caption caption{is_one ? list_of_servers(frame, focus.servers) + " keeps" : Words("Servers keep")};
   caption.what += focus.is_pre_vote ? Words(" asking for pre-votes.")
                                     : " starting elections: " + terms_since(focus, frame, focus.servers);
   if (first == frame.members.end()) return caption;
@@ -202,13 +204,15 @@ Words why_of_request(const Focus& focus, const Frame& frame, const RequestView& 
   return request.read ? "" : "A leader appends each write to its log, and sends it to the followers.";
 }
 
+bool has_confirmed(const MemberView& leader, raft::NodeId id, raft::Index index) {
+  const std::vector<raft::ProgressView>& all = leader.status.progress;
+  return std::any_of(all.begin(), all.end(),
+                     [&](const raft::ProgressView& one) { return one.id == id && one.match >= index; });
+}
+
 Words why_of_commit(const Focus& focus, const Frame& frame, const MemberView& leader) {
-  const Share copies = share_of(leader.status.conf_state, [&](raft::NodeId id) {
-    const std::vector<raft::ProgressView>& all = leader.status.progress;
-    return std::any_of(all.begin(), all.end(), [&](const raft::ProgressView& one) {
-      return one.id == id && one.match >= focus.index;
-    });
-  });
+  const Share copies = share_of(leader.status.conf_state,
+                                [&](raft::NodeId id) { return has_confirmed(leader, id, focus.index); });
   if (!copies.decides() || !counts_majorities(frame)) return Words(focus.why);
   return copies.of == 1 ? Words("It is the only voter, so its own copy is enough.")
                         : in_words(copies) + " voters have confirmed it, and that is a majority.";
@@ -413,7 +417,7 @@ bool names_message(const Focus& focus, const Frame& frame, const MessageView& vi
       return request != nullptr && serves_request(frame, *request, view);
     case Kind::Commit:
       return m.type == Type::MsgAppResp && asker == focus.server && m.index == focus.index &&
-             !is_routine(view);
+             !is_routine(view) && !has_confirmed(*find_member(frame, asker), asked, focus.index);
     case Kind::Campaigns:
     case Kind::PreVote:
     case Kind::Election:
