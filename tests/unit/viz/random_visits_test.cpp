@@ -1,101 +1,41 @@
-// Seeded visits of a curious student, at 60 frames a second. Every frame is checked for what a viewer who never pauses
-// needs. The checks compare the drawn texts with the frame's servers, and know nothing of how a caption is chosen.
+// Seeded visits of a curious student, at 60 frames a second, and their runs again as figures and videos. A Viewer checks
+// every frame.
 //
 // RAFTARIUM_VISITS=7 repeats a visit, and RAFTARIUM_TRACE=1 prints its gestures and captions.
 
 #include <algorithm>
-#include <cstdio>
-#include <deque>
-#include <map>
-#include <set>
+#include <nlohmann/json.hpp>
 
 #include "base/prng.h"
 #include "base/text.h"
 #include "screen.h"
 #include "support/seeds.h"
 #include "support/test.h"
+#include "viewer.h"
 #include "viz/actions/acts.h"
-#include "viz/frame/find.h"
-#include "viz/frame/marks/focus.h"
-#include "viz/frame/stored_log.h"
+#include "viz/figure/figure.h"
+#include "viz/screen/full_screen_view.h"
+#include "viz/video/capture_renderer.h"
 
 namespace raftarium::viz {
 namespace {
 
 constexpr double kVisitFrameS = 1.0 / 60;
 
-// The numbers that stand for each # of the pattern, or nothing if the text does not contain it.
-std::vector<std::uint64_t> numbers_matching(const std::string& text, std::string_view pattern) {
-  for (std::size_t begin = 0; begin < text.size(); ++begin) {
-    std::vector<std::uint64_t> numbers;
-    std::size_t at = begin;
-    const bool matches = std::all_of(pattern.begin(), pattern.end(), [&](char wanted) {
-      if (wanted != '#') return at < text.size() && text[at++] == wanted;
-      const std::size_t end = std::min(text.find_first_not_of("0123456789", at), text.size());
-      if (end > at) numbers.push_back(std::stoull(text.substr(at, end - at)));
-      return std::exchange(at, end) < end;
-    });
-    if (matches) return numbers;
+// The caption's words in a region, on one line.
+std::string sentence_in(const Rect* area, const std::vector<NotedText>& texts) {
+  std::string words;
+  for (const NotedText& text : texts) {
+    if (area != nullptr && area->contains(text.at) && overlap(*area, text.clip)) words += text.text + " ";
   }
-  return {};
+  std::replace(words.begin(), words.end(), '\n', ' ');
+  return words;
 }
 
-// What a caption claims of the picture, unless it says how long ago that was.
-struct CaptionClaim {
-  const char* words;
-  bool (*holds)(const Frame&, const std::vector<std::uint64_t>&);
-};
-using ClaimNumbers = const std::vector<std::uint64_t>&;
-
-const MemberView& claimed_server(const Frame& frame, ClaimNumbers n) { return frame.members.at(n[0] - 1); }
-bool is_in_claimed_term(const Frame& frame, ClaimNumbers n) {
-  return claimed_server(frame, n).status.hard_state.term.value() == n[1];
-}
-bool leads_claimed_term(const Frame& frame, ClaimNumbers n) {
-  return is_in_claimed_term(frame, n) && is_leader(claimed_server(frame, n));
-}
-
-const std::vector<CaptionClaim> kCaptionClaims{
-    {"S# starts an election for term #", is_in_claimed_term},
-    {"S# keeps starting elections: terms # to #",
-     [](const Frame& f, ClaimNumbers n) {
-       return is_in_claimed_term(f, {n[0], n[2]});
-     }},
-    {"S# wins term #", leads_claimed_term},
-    {"S# leads term #", leads_claimed_term},
-    {"S# has not heard of it, and still acts as the leader of term #", leads_claimed_term},
-    {"S# steps down", [](const Frame& f, ClaimNumbers n) { return !is_leader(claimed_server(f, n)); }},
-    {"S# leads, and its commit index is #",
-     [](const Frame& f, ClaimNumbers n) {
-       return claimed_server(f, n).status.hard_state.commit.value() == n[1];
-     }},
-    {"S# restarts. It recovers term #", is_in_claimed_term},
-    {"S# restarts",
-     [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).process == Process::Running; }},
-    {"# waiting", [](const Frame& f, ClaimNumbers n) { return count_waiting(f) == n[0]; }},
-    {"read k# (ReadIndex) returns",  // of a load, whose requests get a summary
-     [](const Frame& f, ClaimNumbers) { return count_waiting(f) == 0; }},
-};
-
-// Captions with these words name one event each.
-constexpr std::array kEventWords{" wins term ", " starts an election for ", " commits ",
-                                 " is acknowledged"};
-
-// What stays while a caption updates its numbers and its list of servers.
-std::string gist_of_caption(std::string text) {
-  for (const char* list : {" overwritten on ", "The log from index "}) {
-    if (text.find(list) != std::string::npos) return "overwritten";
-  }
-  if (text.find(" keep") != std::string::npos)
-    return text.substr(text.find(' ', text.find(" keep") + 1), 12);
-  std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });
-  return text;
-}
-
-class Visit {
+class Visit : public Viewer {
  public:
   explicit Visit(std::uint64_t seed)
-      : dice_(seed), screen_(seed % 4 == 3 ? Vec2{390, 844} : Vec2{1280, 800}) {
+      : Viewer(kVisitFrameS), dice_(seed), screen_(seed % 4 == 3 ? Vec2{390, 844} : Vec2{1280, 800}) {
     screen_.app().set_reduced_motion(seed % 5 == 4);
     if (seed % 2 == 0) {
       REQUIRE(screen_.app().open("new_cluster").ok());
@@ -113,32 +53,15 @@ class Visit {
 
   void go_on_for(double seconds) {
     constexpr std::array kWaitsS{0.5, 2.0, 4.0, 4.0, 8.0, 8.0, 14.0, 20.0, 60.0};
-    while (now_s_ < seconds) {
+    while (now_s() < seconds) {
       forget_expectations();
       gesture();
-      watch(std::min(kWaitsS.at(below(kWaitsS.size())), seconds - now_s_));
+      watch(std::min(kWaitsS.at(below(kWaitsS.size())), seconds - now_s()));
     }
   }
-  const std::set<std::string>& faults() const { return faults_; }
+  Screen& screen() { return screen_; }
 
  private:
-  struct Seen {
-    raft::Term term;
-    raft::Role role = raft::Role::Follower;
-    raft::Index commit;
-    std::int64_t lost_us = -1;
-    std::deque<double> colour_changes_s;
-    std::deque<double> term_changes_s;
-    double shows_loss_until_s = 0;
-    bool is_torn = false;
-    std::int64_t steps_down_us = 0;  // as its countdown has promised; 0: it has none
-    double read_done_s = -1;         // since when all steps of its read are ticked; negative: they are not
-  };
-  struct Awaited {
-    std::string words;
-    double until_s;
-  };
-
   std::size_t below(std::size_t count) { return dice_.below(static_cast<std::uint32_t>(count)); }
   raft::NodeId any_server() { return raft::NodeId(below(screen_.frame().members.size()) + 1); }
   raft::NodeId leader_or_any() {
@@ -149,15 +72,6 @@ class Visit {
     return leaders.empty() || below(4) == 0 ? any_server() : leaders[below(leaders.size())];
   }
   bool is_automatic() { return screen_.app().workbench().playback().speed() == kAutoSpeed; }
-  void trace(const std::string& text) const {
-    if (std::getenv("RAFTARIUM_TRACE") != nullptr) std::printf("%7.2f %s\n", now_s_, text.c_str());
-  }
-  // Only the first of each kind is kept.
-  void report(const char* kind, const std::string& details) {
-    trace(base::text("FAULT ", kind, ": ", details));
-    if (fault_kinds_.insert(kind).second)
-      faults_.insert(base::text("\n    ", kind, " after ", static_cast<int>(now_s_), " s: ", details));
-  }
 
   // Presses one of a server's buttons, after looking at them for a while.
   void use_server(raft::NodeId id) {
@@ -267,223 +181,87 @@ class Visit {
     screen_.draw();
   }
 
-  // The student's own gesture may replace whatever was shown.
-  void forget_expectations() {
-    gesture_s_ = now_s_;
-    awaited_.clear();
-    buttons_.reset();
-    for (Seen& one : seen_) {
-      one.shows_loss_until_s = 0;
-      one.steps_down_us = 0;
-      one.read_done_s = -1;
-    }
-  }
-
   void watch(double seconds) {
-    for (const double end_s = now_s_ + seconds; now_s_ < end_s;) {
+    for (const double end_s = now_s() + seconds; now_s() < end_s;) {
       const std::vector<NotedText> texts = screen_.written();
-      now_s_ += kVisitFrameS;
-      const auto sentence = [&](const char* region) {
-        std::string words = screen_.words_in(region, texts);
-        std::replace(words.begin(), words.end(), '\n', ' ');
-        return words;
-      };
-      const std::string whole = sentence("panel.caption");
-      check_servers();
-      check_truth(whole);
-      check_order(sentence("caption.what"), whole);
-      check_turning_points(whole);
-      check_buttons();
+      const Regions& regions = screen_.app().regions();
+      see(screen_.frame(), regions, sentence_in(regions.find("caption.what"), texts),
+          sentence_in(regions.find("panel.caption"), texts), is_automatic());
     }
-  }
-
-  void check_truth(const std::string& caption) {
-    if (caption.find(" ago") != std::string::npos) return;
-    for (const CaptionClaim& claim : kCaptionClaims) {
-      const std::vector<std::uint64_t> numbers = numbers_matching(caption, claim.words);
-      if (!numbers.empty() && !claim.holds(screen_.frame(), numbers))
-        report("a caption is out of date", caption);
-    }
-  }
-
-  void check_order(const std::string& headline, const std::string& whole) {
-    constexpr double kReadingS = 1.5;
-    if (headline == headline_) return;
-    trace(whole);
-    const bool names_event = std::any_of(kEventWords.begin(), kEventWords.end(), [&](const char* words) {
-      return headline.find(words) != std::string::npos;
-    });
-    if (names_event && !told_.insert(headline).second) report("a caption returns", headline);
-    if (gist_of_caption(headline) != gist_of_caption(headline_)) {
-      if (is_automatic() && now_s_ - headline_s_ < kReadingS && now_s_ - gesture_s_ > 1.1 &&
-          headline_s_ > gesture_s_)
-        report("a caption is gone too soon", headline_ + "/ " + headline);
-      headline_s_ = now_s_;
-    }
-    headline_ = headline;
-  }
-
-  void await(const std::string& words) {
-    constexpr double kDelayS = 1.2;
-    if (!is_automatic() || now_s_ - gesture_s_ < 2 * kVisitFrameS) return;
-    awaited_.push_back({words, now_s_ + kDelayS});
-  }
-
-  // A summary or a violation may stand for a turning point.
-  void check_turning_points(const std::string& caption) {
-    const Frame& frame = screen_.frame();
-    if (std::exchange(violations_, frame.violations) == 0 && frame.violations > 0) await("Violated");
-    for (const RequestView& request : frame.requests) {
-      if (request.stale && stale_.insert(request.id).second) await("Stale read");
-    }
-    const auto says = [&](const std::string& words) { return caption.find(words) != std::string::npos; };
-    std::erase_if(awaited_, [&](const Awaited& one) {
-      const bool is_told = says(one.words) || says("Leaders keep changing") || says("Violated");
-      if (!is_told && now_s_ > one.until_s)
-        report("a turning point has no caption", one.words + " / " + caption);
-      return is_told || now_s_ > one.until_s;
-    });
-  }
-
-  // Returns how many of the changes fall into the last `span_s` seconds.
-  std::size_t add_change(std::deque<double>& changes_s, double span_s) const {
-    changes_s.push_back(now_s_);
-    while (changes_s.front() <= std::max(now_s_ - span_s, gesture_s_ + kVisitFrameS) &&
-           changes_s.size() > 1)
-      changes_s.pop_front();
-    return changes_s.size();
-  }
-
-  void check_losses(const MemberView& member, Seen& seen) {
-    const std::string id = base::text(member.id.value());
-    const LogPast& past = member.past;
-    if (past.lost_us > seen.lost_us && past.loss == lab::LogChange::Kind::Overwritten &&
-        !past.ghosts.empty()) {
-      await("overwritten");
-      if (now_s_ - gesture_s_ > 2 * kVisitFrameS) seen.shows_loss_until_s = now_s_ + 3;
-    }
-    seen.lost_us = std::max(seen.lost_us, past.lost_us);
-    if (now_s_ >= seen.shows_loss_until_s || (past.lost_us >= 0 && past.ghosts.empty())) return;
-    const std::vector<std::string> regions = screen_.regions();
-    const auto shows_it = [&](const std::string& name) {
-      return name == "lost." + id || name.starts_with("ghost." + id + ".");
-    };
-    if (std::none_of(regions.begin(), regions.end(), shows_it))
-      report("an overwritten entry is not drawn", "S" + id);
-  }
-
-  // While time stands still at another server's step, the stage shows only that.
-  void check_mechanisms(const MemberView& member, Seen& seen) {
-    const Frame& frame = screen_.frame();
-    const std::string id = base::text(member.id.value());
-    const auto has = [&](const char* row) { return screen_.has(row + ("." + id)); };
-    const bool is_still = frame.focus->decision != nullptr && frame.focus->time_us == frame.time_us;
-    // Servers may be changing seats, and the bar of a clicked server may cover labels.
-    const bool is_settled = now_s_ - gesture_s_ > 1.1 && !is_still && !screen_.has("offer.more");
-    const auto expect = [&](bool is_due, const char* row, const char* fault) {
-      if (is_due && is_settled && !has(row)) report(fault, "S" + id);
-    };
-    const bool runs = member.process == Process::Running;
-    expect(runs && member.status.soft_state.role == raft::Role::PreCandidate && !has("stale"), "asking",
-           "a pre-vote does not say that the term stays");
-    const auto is_its_refusal = [&](const lab::VoteRejection& one) {
-      return one.voter == member.id && one.reason == raft::Refusal::LeaderLease &&
-             frame.time_us - one.time_us < 1000;
-    };
-    // With the next tick, the reason may be over.
-    expect(member.status.soft_state.leader != raft::kNone &&
-               member.status.election_elapsed_ticks < frame.cluster->election_ticks &&
-               std::any_of(frame.rejections.begin(), frame.rejections.end(), is_its_refusal),
-           "ignores", "a refusal has no reason");
-    expect(runs && member.checks_quorum && member.leads_minority, "check_quorum",
-           "a leader has no countdown");
-    if (is_automatic() && member.step_down && frame.time_us > seen.steps_down_us && seen.steps_down_us != 0)
-      report("a leader outlasts its countdown", "S" + id);
-    if (seen.steps_down_us == 0 || !member.step_down)
-      seen.steps_down_us =
-          member.step_down && now_s_ - gesture_s_ > 1.1 ? frame.time_us + member.step_down->left_us : 0;
-    const auto is_confirming = [](const ReadView& read) {
-      return !read.is_of_load && read.phase == ReadView::Phase::Confirming;
-    };
-    expect(std::any_of(member.reads.begin(), member.reads.end(), is_confirming), "read_apply",
-           "a read does not show its steps");
-    if (has("read_apply.done")) {
-      if (seen.read_done_s < 0) seen.read_done_s = now_s_;
-    } else if (const double since_s = std::exchange(seen.read_done_s, -1);
-               since_s > gesture_s_ + 1.1 && now_s_ - since_s < 1.5 && is_automatic() && is_settled) {
-      report("a read's steps are gone too soon", "S" + id);
-    }
-    if (frame.focus->kind == Focus::Kind::StaleRead && frame.focus->server == member.id &&
-        now_s_ - gesture_s_ > 1.1 && !has("stale"))
-      report("a stale read is not called stale at its server", "S" + id);
-  }
-
-  void check_disk(const MemberView& member, Seen& seen) {
-    const std::string id = base::text(member.id.value());
-    const bool is_torn = member.storage.log != nullptr && member.storage.log->has_torn_tail;
-    if (std::exchange(seen.is_torn, is_torn) != is_torn && is_torn) await("in the middle of a write");
-    if (is_torn && screen_.frame().notable_disk == member.id && !screen_.has("disk.strip." + id))
-      report("a torn disk is not drawn", "S" + id);
-    if (is_torn && screen_.has("disk.strip." + id) && !screen_.has("disk.note." + id))
-      report("a torn record is not called torn", "S" + id);
-    if (!member.snapshot_index.is_zero() && member.process != Process::Crashed &&
-        !screen_.has("snapshot." + id))
-      report("a snapshot is out of view", "S" + id);
-  }
-
-  void check_servers() {
-    const Frame& frame = screen_.frame();
-    seen_.resize(frame.members.size());
-    for (const MemberView& member : frame.members) {
-      Seen& seen = seen_[member.id.value() - 1];
-      const std::string name = base::text("S", member.id.value());
-      const raft::Term term = member.status.hard_state.term;
-      const raft::Role role = member.status.soft_state.role;
-      const raft::Index commit = member.status.hard_state.commit;
-      if ((term != seen.term || role != seen.role || commit != seen.commit) &&
-          add_change(seen.colour_changes_s, 1) > 3)
-        report("a server flashes", name);
-      if (term != seen.term && is_automatic()) {
-        const bool counts_on =
-            role == raft::Role::Candidate && seen.role == role && now_s_ - gesture_s_ > 1.1;
-        if (add_change(seen.term_changes_s, 4) > 5 || (counts_on && term.value() > seen.term.value() + 1))
-          report("terms run away", base::text(name, " in term ", term));
-      }
-      if (role == raft::Role::Leader && seen.role != role) await(base::text(name, " wins term ", term));
-      if (seen.role == raft::Role::Leader && role != seen.role && member.process == Process::Running)
-        await(name + " steps down");
-      seen.term = term;
-      seen.role = role;
-      seen.commit = commit;
-      check_losses(member, seen);
-      check_mechanisms(member, seen);
-      check_disk(member, seen);
-    }
-  }
-
-  // Servers that change seats take their buttons along.
-  void check_buttons() {
-    if (!screen_.has("offer.more") || now_s_ - gesture_s_ < 0.7) return buttons_.reset();
-    if (buttons_ && !(*buttons_ == screen_.region("offer.more")))
-      report("a server's buttons move", headline_);
-    buttons_ = screen_.region("offer.more");
   }
 
   base::Prng dice_;
   Screen screen_;
-  double now_s_ = 0;
-  double gesture_s_ = 0;
-  std::string headline_;
-  double headline_s_ = 0;
-  std::set<std::string> told_;
-  std::vector<Seen> seen_;
-  std::vector<Awaited> awaited_;
-  std::set<std::uint64_t> stale_;
-  std::size_t violations_ = 0;
-  std::optional<Rect> buttons_;
-  std::set<std::string> fault_kinds_;
-  std::set<std::string> faults_;
 };
+
+// Sees a recorded visit again. The student's commands count as gestures.
+class ReplayViewer : public Viewer {
+ public:
+  ReplayViewer(const lab::Journal& journal, double frame_s, std::string scope)
+      : Viewer(frame_s, std::move(scope)), journal_(journal) {}
+
+  void pass(std::int64_t time_us) {
+    for (; next_ < journal_.size() && journal_[next_].time_us <= time_us; ++next_) forget_expectations();
+  }
+
+ private:
+  const lab::Journal& journal_;
+  std::size_t next_ = 0;
+};
+
+constexpr double kReplayFrameS = 1.0 / 20;
+constexpr double kReplayS = 60;
+
+std::string faults_as_figure(Screen& screen, bool is_reduced) {
+  const lab::Timeline& timeline = screen.app().workbench().timeline();
+  Figure figure;
+  figure.set_reduced_motion(is_reduced);
+  const std::string query = base::text("t=0&until=", timeline.now_us());
+  REQUIRE(figure.open("visit.json", lab::to_json(timeline.recording(false), false), query).ok());
+  figure.set_speed(0);
+  figure.set_playing(true);
+  ReplayViewer viewer(timeline.journal(), kReplayFrameS, "");
+  while (viewer.now_s() < kReplayS) {
+    screen.written([&] { figure.draw(kReplayFrameS); });
+    const auto state = nlohmann::json::parse(figure.state_json());
+    if (state.at("playing") == false) break;
+    const auto field = [&](const char* name) { return state.value(name, "") + " "; };
+    viewer.pass(figure.frame().time_us);
+    viewer.see(figure.frame(), figure.ui().regions(), field("what"),
+               field("what") + field("why") + field("when"), true);
+  }
+  EXPECT(viewer.now_s() > 5);
+  return viewer.faults();
+}
+
+std::string faults_as_video(Screen& screen) {
+  const lab::Timeline& timeline = screen.app().workbench().timeline();
+  CaptureOptions capture;
+  capture.captions = true;
+  capture.to_us = std::min<std::int64_t>(timeline.now_us(), std::llround(kReplayS * capture.speed * 1e6));
+  CaptureRenderer renderer(timeline.recording(false));
+  Ui ui(load_fonts());
+  const Rect whole{0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
+  ReplayViewer viewer(timeline.journal(), 1.0 / capture.rate, "capture.");
+  for (int picture = 0; picture + 1 < capture.pictures(); ++picture) {  // the last one stands still
+    const std::vector<NotedText> texts = screen.written([&] {
+      picture_memory::begin();
+      REQUIRE(renderer.set(capture, capture.time_of(picture)).ok());
+      ui.begin(dark_theme(), whole.w < 600, false, 1.0 / capture.rate);
+      ui.set_live(true);
+      begin_whole_window();
+      renderer.draw(ui, whole);
+      ImGui::End();
+      ui.end();
+    });
+    viewer.pass(renderer.frame().time_us);
+    viewer.see(renderer.frame(), ui.regions(),
+               sentence_in(ui.regions().find("capture.caption.what"), texts),
+               sentence_in(ui.regions().find("capture.panel.caption"), texts), false);
+  }
+  EXPECT(viewer.now_s() > 1);
+  return viewer.faults();
+}
 
 }  // namespace
 
@@ -495,9 +273,12 @@ TEST_SUITE("random visits") {
     for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
       Visit visit(seed);
       visit.go_on_for(kVisitS);
-      std::string faults;
-      for (const std::string& fault : visit.faults()) faults += fault;
-      EXPECT_MESSAGE(faults.empty(), "RAFTARIUM_VISITS=", seed, faults);
+      EXPECT_MESSAGE(visit.faults().empty(), "RAFTARIUM_VISITS=", seed, visit.faults());
+      const bool is_figure = seed / 4 % 2 == 0;
+      const std::string faults =
+          is_figure ? faults_as_figure(visit.screen(), seed % 5 == 4) : faults_as_video(visit.screen());
+      EXPECT_MESSAGE(faults.empty(), "RAFTARIUM_VISITS=", seed,
+                     std::string(is_figure ? ", as a figure" : ", as a video"), faults);
     }
   }
 }

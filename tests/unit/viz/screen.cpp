@@ -70,6 +70,17 @@ std::vector<NotedText> Screen::written() {
   return all;
 }
 
+std::vector<NotedText> Screen::written(const std::function<void()>& front_end) {
+  std::vector<NotedText> all;
+  note_writing(&all);
+  ImGui::NewFrame();
+  front_end();
+  ImGui::Render();
+  accept_textures();
+  note_writing(nullptr);
+  return all;
+}
+
 std::string Screen::words_in(const std::string& name, const std::vector<NotedText>& all) const {
   std::string words;
   const Rect area = region(name);

@@ -4,6 +4,7 @@
 
 #include <imgui.h>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -59,6 +60,8 @@ class Screen {
 
   // Draws a picture and returns its texts; and those inside the region `name`, one on each line.
   std::vector<NotedText> written();
+  // The same with another front end in place of the laboratory.
+  std::vector<NotedText> written(const std::function<void()>& front_end);
   std::string words_in(const std::string& name, const std::vector<NotedText>& all) const;
   std::string words_in(const std::string& name) { return words_in(name, written()); }
 
