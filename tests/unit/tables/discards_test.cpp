@@ -68,9 +68,10 @@ class PastedTableWriter {
                 "can someone check this?\n", "Current term: 7\n", "```\n"});
     for (std::size_t at = 0; at < logs_.size(); ++at) {
       const std::size_t trap = at == trapped ? below(4) : 4;
-      all +=
-          base::text(bullet, trap < 2 ? label() : "", names[at], mark, log_text(logs_[at], form, trap == 2),
-                     trap == 3 ? remark_with_numbers() : plain_remark(), '\n');
+      // One draw per statement, because compilers evaluate arguments in different orders.
+      all += bullet + (trap < 2 ? label() : "") + names[at] + mark;
+      all += log_text(logs_[at], form, trap == 2);
+      all += (trap == 3 ? remark_with_numbers() : plain_remark()) + '\n';
     }
     return all + one_of({"", "", "Page 4 of 12\n", "Which entries are committed?\n", "nextIndex: 4 3 2\n",
                          "commitIndex = 2\n", "Who can win term 9? [2 marks]\n"});
@@ -265,9 +266,27 @@ TEST_CASE("a first log is not lost as the commands of a title, or as a title") {
   }
 }
 
+TEST_CASE("a short row is not lost behind a label") {
+  for (const char* text :
+       {"Note: Leader 2:x=7\nFollower A 2:x=7 3:x=7", "Total: Leader 2:x=7\nFollower A 2:x=7\nFollower B -",
+        "n0 log: []\ne.g. n1 log: 2:x=7 2:x=7", "Index: Server 1 []\nServer 2 1 1",
+        "Index: A [1]\nB [2, 3, 4]", "Index: alice 1\nbob 1 2\ncarol 1 1",
+        "=> Server 1: 2\nServer 2: 1 1 1 2\nServer 3: 2", "Index: Server 1: (empty)\nServer 2: [1 1 2 2]",
+        "Index: Server 1:   2 # stale\nServer 2:   1 -> 1", "Index: Server 1 2\nServer 2 1 1",
+        "Before: alice 1\nbob 2 3 3", "alice [] votes: 1 2\nbob [1 1 2]\ncarol [1]",
+        "ok so carol 1 (commit=1)\nalice 2 3\nbob 2 2", "n0 (empty)\ne.g. n1 1:x=7 2:x=7"}) {
+    const std::string said = table_or_error(text);
+    INFO(std::string(text), "\n", said);
+    EXPECT(said.starts_with("line 1: cannot ignore"));
+    EXPECT(said.find("such as \"S1: 1 ") != std::string::npos);
+  }
+}
+
 TEST_CASE("a row with a name and square brackets is never ignored") {
-  for (const char* text : {"alice: [x]\nbob: [1 2]\ncarol: [1]", "Leader [2 2]\nFollower A [conflict 2]",
-                           "Leader: [??]\nFollower A: [1, 2]\nFollower B: [1]"})
+  for (const char* text :
+       {"alice: [x]\nbob: [1 2]\ncarol: [1]", "Leader [2 2]\nFollower A [conflict 2]",
+        "Leader: [??]\nFollower A: [1, 2]\nFollower B: [1]",
+        "Leader [X]\nFollower A [1 2 3 3]\nFollower B [1]", "Leader: [2 3 4 4]\nFollower A: [new entry 3]"})
     EXPECT_MESSAGE(!parse_table(text).ok(), std::string(text));
 }
 

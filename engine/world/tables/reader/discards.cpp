@@ -24,6 +24,9 @@ constexpr std::string_view kNumberWords =
 // These announce entries, also a single one.
 constexpr std::string_view kEntryWords = " uncommitted pending unstable then ";
 
+// The stage that took a line for the header may have been misled by a label, as in "Index: A [1]".
+bool is_whole_line(Place place) { return place == Place::Line || place == Place::Header; }
+
 // What the numbers after a word are.
 enum class Subject : unsigned char { Nothing, List, Number, Entries, UnknownWord, Server };
 
@@ -126,6 +129,8 @@ class DiscardChecker {
     for (const Discard& discard : sheet.discards) {
       if (discard.place == Place::Explained) names_.insert(label_of(Tokens(discard.text), {}).name);
     }
+    // A single name does not show how the other servers would be named.
+    has_free_names_ = has_free_names_ || (names_.size() == 1 && servers[0].parsed.label.exists());
   }
 
   bool could_be_log(const Discard& discard) const {
@@ -161,6 +166,7 @@ class DiscardChecker {
   // The name before a place in the text.
   struct Owner {
     Subject subject = Subject::Nothing;
+    std::string word{};
     char mark = 0;            // after the name
     bool is_adjacent = true;  // no other word has followed it
     bool lacks_row = false;   // it is named like the servers, but is none of them
@@ -184,7 +190,7 @@ class DiscardChecker {
         return true;
       } else if (token.is_name() || (at == 0 && is_letter_label(tokens))) {
         at = read_name(tokens, at, place, owner);
-        if (owner.lacks_row && place == Place::Line && (!is_question || tokens[at].is_colon())) return true;
+        if (owner.lacks_row && is_whole_line(place) && (!is_question || tokens[at].is_colon())) return true;
       } else {
         if (token.is_group() && owner.subject != Subject::List &&
             has_log(Tokens(token.text), Place::Remark))
@@ -222,10 +228,13 @@ class DiscardChecker {
     const std::string word(base::trimmed(token.text, "*_`'$.;"));
     Label label = label_of(Tokens(word), {});
     const bool is_label = at == 0 && place == Place::Line && is_letter_label(tokens);
-    if (tokens[++at].is_number() && place != Place::Header && label.series.empty() &&
+    if (tokens[++at].is_number() && label.series.empty() &&
         means(word, {Meaning::None, Meaning::Server, Meaning::Role})) {
       const Label numbered = label_of(Tokens(word + ' ' + tokens[at].text), {.is_numbered = true});
-      if (label.has_role ? tokens[at + 1].is_colon() : is_in_series(numbered)) {
+      // The colon of "Leader 2:x=7" is part of an entry. "Server 1 2 3" is a header only if S1 has a row.
+      if (label.has_role           ? tokens[at + 1].is_colon() && !tokens[at + 2].is_glued
+          : place == Place::Header ? tokens[at].separators == 0 && lacks_row(numbered, true)
+                                   : is_in_series(numbered)) {
         label = numbered;
         ++at;
       }
@@ -235,6 +244,7 @@ class DiscardChecker {
     const bool is_server = is_label || is_in_series(label) ||
                            (label.has_role && !is_heading && (has_roles_ || place != Place::Remark));
     owner = {.subject = is_server ? Subject::Server : subject_of(word, place),
+             .word = token.text,
              .lacks_row = lacks_row(label, tokens[at].is_colon() && !tokens[at + 1].is_glued)};
     return at;
   }
@@ -273,17 +283,22 @@ class DiscardChecker {
   // Whether the name and its mark could begin a row of this table. In a remark, "ci=2" is only a field.
   bool may_be_server(const Owner& owner, Place place) const {
     const bool has_usual_mark = marks_.find(owner.mark) != std::string::npos;
+    const bool is_heading = place == Place::Header && meaning_of(owner.word) == Meaning::Log;  // "log[]"
     return owner.subject == Subject::Server ||
            (owner.subject == Subject::UnknownWord && has_free_names_ && has_usual_mark &&
-            (owner.mark != 0 || place == Place::Line));
+            (owner.mark != 0 || (is_whole_line(place) && !is_heading)));
   }
 
   bool is_log(const Owner& owner, const EntryRun& run, const Tokens& tokens, Place place) const {
     if (owner.subject == Subject::List) return false;
-    if (place == Place::Header)
-      return (run.entries > 1 || owner.mark == ':') &&
-             (owner.subject == Subject::Server ||
-              (owner.subject == Subject::UnknownWord && (owner.mark == ':' || has_free_names_)));
+    if (place == Place::Header && owner.subject != Subject::Server) {
+      // A heading is repeated for each index: "Eintrag 1, Eintrag 2".
+      const auto is_owner = [&](const Token& token) { return token.text == owner.word; };
+      return owner.subject == Subject::UnknownWord &&
+             (owner.mark == ':' ||
+              (has_free_names_ &&
+               (run.entries > 1 || std::count_if(tokens.begin(), tokens.end(), is_owner) == 1)));
+    }
     if (run.entries > 1) return true;
     if (owner.subject == Subject::Server) return !run.is_count || owner.is_adjacent;
     if (owner.subject == Subject::Number || (run.is_count && owner.mark == 0)) return false;
@@ -293,8 +308,7 @@ class DiscardChecker {
     if (owner.subject == Subject::Nothing)
       return place == Place::Line && run.end == tokens.size() && last.is_term() && !terms_.empty() &&
              *term_in(last.text) <= *terms_.rbegin() + 1;
-    if (may_be_server(owner, place))
-      return owner.mark != 0 || run.is_listed || !last.is_term() || last.is_glued || is_term_of_table(last);
+    if (may_be_server(owner, place)) return true;
     const bool is_marked = owner.mark == ':' || (owner.mark != 0 && has_any(marks_, "="));
     return run.is_listed || (is_marked && !run.is_count && place == Place::Line);
   }

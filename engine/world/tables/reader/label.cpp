@@ -143,7 +143,10 @@ class LabelReader {
     const bool is_id = inner[0].is_number() ? group.is_glued && (next.is_mark() || next.is_name())
                                             : inner[0].is_name() && group.text.size() <= 2 &&
                                                   meaning_of(words_.back()) != Meaning::None;
-    if (inner.size() == 1 && is_id && !is_complete()) {
+    // In "Leader [X]", the brackets may be those of the log or of an entry.
+    const bool may_be_log = (group.bracket == '[' || group.bracket == clues_.entry_bracket) &&
+                            !group.is_glued && !next.is_mark() && !clues_.is_whole_cell;
+    if (inner.size() == 1 && is_id && !may_be_log && !is_complete()) {
       words_.push_back(inner[0].text);
       return true;
     }
