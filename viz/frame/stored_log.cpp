@@ -158,15 +158,28 @@ bool is_of_kind(const lab::Mark& mark, sim::Command::Kind kind) {
   return mark.command != nullptr && mark.command->kind == kind;
 }
 
+auto newest_mark(const std::vector<lab::Mark>& marks, const Frame& frame) {
+  return std::make_reverse_iterator(std::partition_point(
+      marks.begin(), marks.end(), [&](const lab::Mark& one) { return one.event <= frame.event; }));
+}
+
+// Under load there are thousands of recent marks, so they are read once for all servers.
+bool has_recent_crash_or_restart(const lab::Timeline& timeline, const Frame& frame) {
+  const std::vector<lab::Mark>& marks = timeline.marks();
+  for (auto mark = newest_mark(marks, frame);
+       mark != marks.rend() && frame.time_us - mark->time_us < kGhostUs; ++mark) {
+    if (mark->kind == lab::Mark::Kind::Crash || is_of_kind(*mark, sim::Command::Kind::Restart)) return true;
+  }
+  return false;
+}
+
 // Notes a recent restart. Returns the server's crash, if it is down or has just restarted.
 const lab::Mark* read_marks(const lab::Timeline& timeline, const Frame& frame, MemberView& member) {
   using Kind = sim::Command::Kind;
   const std::vector<lab::Mark>& marks = timeline.marks();
   StorageView& storage = member.storage;
   storage.restart_event = 0;
-  auto mark = std::make_reverse_iterator(std::partition_point(
-      marks.begin(), marks.end(), [&](const lab::Mark& one) { return one.event <= frame.event; }));
-  for (; mark != marks.rend(); ++mark) {
+  for (auto mark = newest_mark(marks, frame); mark != marks.rend(); ++mark) {
     const bool is_up = member.process != Process::Crashed && storage.restart_event == 0;
     if (is_up && frame.time_us - mark->time_us >= kGhostUs) break;
     if (mark->node != member.id) continue;
@@ -262,6 +275,7 @@ StoredLog read_stored_log(const storage::MemoryDisk& disk, const sim::Names& nam
 
 void add_stored_logs(const lab::Timeline& timeline, bool all, Frame& frame) {
   const sim::World& world = timeline.world();
+  const bool is_eventful = has_recent_crash_or_restart(timeline, frame);
   std::uint64_t most = 0;
   for (MemberView& member : frame.members) {
     if (world.disk(member.id) == nullptr) return;
@@ -270,7 +284,12 @@ void add_stored_logs(const lab::Timeline& timeline, bool all, Frame& frame) {
       take_state_from_disk(member);
     }
     member.storage.tears_next_write = world.tears_next_write(member.id);
-    update_crash(timeline, frame, member);
+    if (is_eventful || member.process == Process::Crashed) {
+      update_crash(timeline, frame, member);
+    } else {
+      member.storage.restart_event = 0;
+      member.storage.crash.reset();
+    }
     const StorageView& storage = member.storage;
     const std::uint64_t news = storage.tears_next_write ? frame.event + 2
                                : storage.crash != nullptr
