@@ -39,13 +39,13 @@ std::uint32_t possible_acts(const Stage& stage, const MemberView& member) {
 
 bool is_free_play(const Stage& stage) { return stage.frame.editable && !stage.selection.guide.leads(); }
 
-// A snapshot is offered once a client has given it something to hold, and a tear while the disks are in view.
+// A tear is offered only while the disks are in view.
 void add_disk_offers(Stage& stage, const MemberView& member, bool is_opening) {
   using Kind = sim::Command::Kind;
   OfferBar& bar = stage.kept.bar;
   const bool runs = member.process == Process::Running;
   if (is_opening && runs && is_free_play(stage)) {
-    bar.has_snapshot = !stage.frame.requests.empty();
+    bar.has_snapshot = true;
     bar.has_tear = stage.shows_disks;
   }
   if (bar.has_snapshot)
