@@ -65,9 +65,9 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
 
 bool has_tally(const Callout& row) { return row.tally.voters.any(); }
 
-// Without such a row, nothing on the stage would explain CheckQuorum or a read.
+// Without such a row, nothing on the stage would explain CheckQuorum, a refused pre-vote or a read.
 bool is_essential(const Callout& row) {
-  return is_read_step(row) || row.kind == Kind::Stale ||
+  return is_read_step(row) || row.kind == Kind::Stale || row.kind == Kind::Ignores ||
          (row.kind == Kind::CheckQuorum && row.tone == Tone::Warning);
 }
 

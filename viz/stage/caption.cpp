@@ -59,7 +59,8 @@ void draw_caption(const Caption& caption, const DecisionMark* decision, Selectio
   }
   // Its width stays while its digits change, so that the text beside it is not wrapped anew. A narrow caption has it
   // before the reason.
-  const bool has_room_for_time = room.w >= 300;
+  const bool has_room_for_time =
+      room.w >= 300 && text_width(ui.regular(type::kBody, theme.muted), caption.when) <= room.w / 3;
   if (const Pen pen = ui.regular(type::kBody, theme.muted); !caption.when.empty() && has_room_for_time) {
     const float width =
         std::max(text_width(pen, caption.when), ui.live() ? text_width(pen, "444 ms ago") : 0);

@@ -1,5 +1,5 @@
-// Seeded visits of a curious student, at 60 frames a second, and their runs again as figures and videos. A Viewer checks
-// every frame.
+// Seeded visits of a curious student, at 60 frames a second, and their runs again as figures and videos. A Viewer
+// checks every frame.
 //
 // RAFTARIUM_VISITS=7 repeats a visit, and RAFTARIUM_TRACE=1 prints its gestures and captions.
 
@@ -89,7 +89,7 @@ class Visit : public Viewer {
     trace(base::text("> ", offer, " at S", id.value()));
     screen_.quick_click(offer);
     for (std::size_t i = before; i < requests.size(); ++i) {
-      if (requests[i].load == 0 && requests[i].target != id)
+      if (requests[i].load == 0 && requests[i].target != id && offer != "offer.tear_write")
         report("a write goes to another server", offer);
     }
   }

@@ -70,6 +70,12 @@ inline const std::vector<CaptionClaim> kCaptionClaims{
        }
        return n[0] + awaited.size() <= n[1];
      }},
+    {"A client asks S# to ",
+     [](const Frame& f, ClaimNumbers n) {
+       return std::none_of(f.requests.begin(), f.requests.end(), [&](const RequestView& one) {
+         return one.id == f.focus->request && one.node.value() != n[0];
+       });
+     }},
     {"S# wins term #", leads_claimed_term},
     {"S# leads term #", leads_claimed_term},
     {"S# has not heard of it, and still acts as the leader of term #", leads_claimed_term},

@@ -75,10 +75,14 @@ const raft::ProgressView* progress_on(const MemberView& leader, raft::NodeId pee
 }
 
 // Of the reads that are not part of a load: the oldest one that waits, or else the last one. Null if there is none.
-const ReadView* followed_read(const MemberView& member) {
+// While time runs, an answered read goes with its caption.
+const ReadView* followed_read(const Frame& frame, const MemberView& member) {
   const ReadView* found = nullptr;
   for (const ReadView& read : member.reads) {
-    if (!read.is_of_load && (found == nullptr || found->phase == ReadView::Phase::Answered)) found = &read;
+    const bool is_over = read.phase == ReadView::Phase::Answered && frame.clock && frame.focus != nullptr &&
+                         frame.focus->request != read.request;
+    if (!read.is_of_load && !is_over && (found == nullptr || found->phase == ReadView::Phase::Answered))
+      found = &read;
   }
   return found;
 }
@@ -104,7 +108,7 @@ class CalloutList {
     // The stage has room for one tally, and takes the first.
     const bool follows_read =
         std::any_of(frame_.members.begin(), frame_.members.end(),
-                    [](const MemberView& one) { return followed_read(one) != nullptr; });
+                    [this](const MemberView& one) { return followed_read(frame_, one) != nullptr; });
     if (follows_read) add_read();
     if (is_leader(member_)) add_write();
     if (!follows_read) add_read();
@@ -241,15 +245,12 @@ class CalloutList {
 
   // A load has too many reads to follow, so only its rounds are counted.
   void add_read() {
-    const ReadView* read = followed_read(member_);
+    const ReadView* read = followed_read(frame_, member_);
     if (read == nullptr) {
       const auto& round = member_.read_round;
       if (round)
         add_count(Counted::Read, "confirm the leader",
                   [&](raft::NodeId id) { return contains(round->confirmed, id); });
-    } else if (member_.step_down && read->phase == ReadView::Phase::Answered && !read->by_lease &&
-               read->mode != member::ReadMode::Serializable) {
-      return;  // its majority would seem to contradict the countdown
     } else if (read->mode == member::ReadMode::Serializable) {
       rows_.push_back({Kind::Read, "local read: nobody was asked", "local read", Tone::Warning});
     } else if (read->by_lease && read->phase != ReadView::Phase::Confirming) {

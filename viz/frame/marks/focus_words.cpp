@@ -174,9 +174,15 @@ Words why_term_stays(const Focus& focus, const Frame& frame) {
 // Servers that take turns are followers in between, so only the one whose turn it is gets named.
 Caption caption_of_campaigns(const Focus& focus, const Frame& frame) {
   const bool is_one = focus.servers.count() == 1;
+  const auto is_overtaken = [&](const MemberView& one) {
+    return std::any_of(frame.members.begin(), frame.members.end(), [&](const MemberView& other) {
+      return is_among_servers(focus.servers, other.id) &&
+             other.status.hard_state.term > one.status.hard_state.term;
+    });
+  };
   const auto first = std::find_if(frame.members.begin(), frame.members.end(), [&](const MemberView& one) {
     return is_among_servers(focus.servers, one.id) &&
-           (is_one || one.status.soft_state.role != raft::Role::Follower);
+           (is_one || (one.status.soft_state.role != raft::Role::Follower && !is_overtaken(one)));
   });
   Caption caption{is_one ? list_of_servers(frame, focus.servers) + " keeps" : Words("Servers keep")};
   caption.what += focus.is_pre_vote ? Words(" asking for pre-votes.")
@@ -191,10 +197,16 @@ Caption caption_of_campaigns(const Focus& focus, const Frame& frame) {
   return caption;
 }
 
+bool has_moved_on(const Focus& focus, const RequestView& request) {
+  return focus.kind == Focus::Kind::Request && focus.server != raft::kNone && request.node != focus.server;
+}
+
 Words why_of_request(const Focus& focus, const Frame& frame, const RequestView& request) {
   const MemberView* server = find_member(frame, request.node);
   if (server == nullptr) return {};
   const Words name = server_name(frame, server->id);
+  if (has_moved_on(focus, request))
+    return server_name(frame, focus.server) + " has not taken it, so the client now asks " + name + ".";
   if (server->process != Process::Running)
     return name + (server->process == Process::Paused ? " is paused" : " is down") +
            ", so the client waits.";
@@ -307,7 +319,8 @@ Caption words_of_focus(const Focus& focus, const Frame& frame) {
   rivals.reset(static_cast<std::size_t>(focus.server.value()));
   if (rivals.none()) return {Words(focus.what), Words(focus.why)};
   return {Words(focus.what), (rivals.count() == 1 ? "So does " : "So do ") +
-                                 list_of_servers(frame, rivals) + ", and they compete for the same votes."};
+                                 list_of_servers(frame, rivals) +
+                                 (focus.is_pre_vote ? "." : ", and they compete for the same votes.")};
 }
 
 // Whether the message carries the request, or a copy of its entry, or confirms that.
@@ -385,7 +398,10 @@ Caption caption_of(const Focus& focus, const Frame& frame) {
                            focus.kind == Focus::Kind::Storage;
   const bool is_past =
       traits_of(focus.kind).lasts == FocusKind::Lasts::Moment && !is_recent(frame, focus.time_us);
-  if (is_of_story || is_past || !is_current(focus, frame)) caption.when = time_ago(frame, focus.time_us);
+  const RequestView* request = request_of(focus, frame);
+  if (is_of_story || is_past || !is_current(focus, frame) ||
+      (request != nullptr && has_moved_on(focus, *request)))
+    caption.when = time_ago(frame, focus.time_us);
   return caption;
 }
 
