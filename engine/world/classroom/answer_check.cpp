@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "classroom/answer_moves.h"
 #include "classroom/answer_run.h"
+#include "classroom/attack.h"
 #include "lab/code/code_page.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/rule_verdict.h"
@@ -165,6 +166,10 @@ std::vector<std::string> check(const lab::Answer& answer) {
     problems.push_back(name + ": the Code tab has no such subject: " + answer.code);
   for (std::size_t i = 0; answer.run && i < answer.run->variants.size(); ++i)
     check_answer_variant(answer, i, problems);
+  if (answer.run && answer.run->puzzle) {
+    for (const std::string& problem : check_puzzle(answer))
+      problems.push_back(base::text(name, ": turn: ", problem));
+  }
   if (!answer.run || answer.run->attack.empty()) return problems;
   if (const std::string refusal = attack_refusal(answer); !refusal.empty())
     problems.push_back(base::text(name, ": attack: ", refusal));

@@ -136,11 +136,15 @@ lab::Timeline AnswerRun::at_step(std::size_t step) const {
   return timeline;
 }
 
+base::Result<lab::Scenario> given_scenario(const lab::Answer& answer, const lab::AnswerVariant& variant) {
+  const std::optional<lab::Scenario>& own = variant.scenario ? variant.scenario : answer.run->scenario;
+  return own ? base::Result<lab::Scenario>(*own) : opened_scenario(answer.run->opens);
+}
+
 base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
                                                const lab::AnswerVariant& variant) {
   const lab::AnswerRunSpec& spec = *answer.run;
-  const std::optional<lab::Scenario>& own = variant.scenario ? variant.scenario : spec.scenario;
-  auto scenario = own ? base::Result<lab::Scenario>(*own) : opened_scenario(spec.opens);
+  auto scenario = given_scenario(answer, variant);
   if (!scenario) return scenario;
   scenario->name = answer.id;
   scenario->moments.clear();
@@ -157,10 +161,13 @@ base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
 }
 
 base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant) {
-  const lab::AnswerVariant& spec = answer.run->variants.at(variant);
-  auto scenario = scenario_of_answer(answer, spec);
+  return run_of(answer, answer.run->variants.at(variant));
+}
+
+base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVariant& variant) {
+  auto scenario = scenario_of_answer(answer, variant);
   if (!scenario) return scenario.error();
-  AnswerRun shown{std::move(*scenario), spec.from_us};
+  AnswerRun shown{std::move(*scenario), variant.from_us};
   lab::Run run(std::make_shared<const lab::Scenario>(shown.scenario));
   lab::Timeline timeline(shown.scenario);  // only a timeline keeps track of the places within an instant
   run.stop_telling();
@@ -168,7 +175,7 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant) {
   while (world.steps() < lab::kMaxAnswerWorldSteps && run.has_due(shown.from_us, {})) run.step();
   if (world.steps() < lab::kMaxAnswerWorldSteps) run.run_until(shown.from_us, {});
   const sim::TimeUs until_us = std::min(shown.scenario.duration_us, lab::kMaxAnswerUs);
-  for (const lab::AnswerStep& step : spec.steps) {
+  for (const lab::AnswerStep& step : variant.steps) {
     const std::size_t number = shown.ends.size() + 1;
     if (!step.rule.empty() && !lab::rule_named(step.rule)) return unknown_rule(step.rule);
     if (!play_answer_step(run, step, until_us)) return endless_step(step, number, world, until_us);
@@ -198,6 +205,16 @@ base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const l
     const auto variant = ordinal_in_link(link, "position", variants.size());
     if (!variant) return variant.error();
     position.variant = *variant;
+  }
+  position.is_challenge = link.has("challenge");
+  if (const char* name = position.is_challenge ? "challenge" : "moves"; link.has(name)) {
+    if (!answer.run->puzzle) return base::Error{base::text("link: ", name, ": this answer has no turn")};
+    const auto moves = lab::moves_in_link(link.value(name));
+    if (!moves || moves->size() > lab::Puzzle::kMaxMoves)
+      return base::Error{
+          base::text("link: ", name, R"(: expected up to four moves, as in "crash.S1-timeout.S2")")};
+    position.moves = *moves;
+    return position;
   }
   if (!link.has("step")) return position;
   const auto step = ordinal_in_link(link, "step", variants[position.variant].steps.size());

@@ -34,18 +34,23 @@ std::string name_in_errors(const lab::Answer& answer, std::optional<std::size_t>
 // "S1 has role leader, term 1, ...; S2 is not running": the servers that a condition names, or all if it names none.
 std::string server_states(std::string_view condition, const sim::World& world);
 
-// The error says that the scenario or a setting is unknown. REQUIRES: answer.run is set.
+// As the chapter gives it, without the variant's settings and actions. REQUIRES for these two: answer.run is set.
+base::Result<lab::Scenario> given_scenario(const lab::Answer& answer, const lab::AnswerVariant& variant);
+// The error says that the scenario or a setting is unknown.
 base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
                                                const lab::AnswerVariant& variant);
 // The error says that the scenario or a setting is unknown, or that a step never ends or names what does not exist.
 // REQUIRES: answer.run has this variant.
 base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant);
+base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVariant& variant);
 
 // What a link says beside "answer=": "&without" for the switch, "&position=3" for the slider or a choice, and
-// "&step=2".
+// "&step=2". In the reader's turn it says "&moves=crash.S1", or "&challenge=crash.S1" with moves that stay hidden.
 struct AnswerPosition {
   std::size_t variant = 0;
   std::optional<std::size_t> step{};  // counted from 0; nullopt: the run plays from its beginning
+  std::optional<lab::Moves> moves{};  // nullopt: before the turn, or in the runs that the chapter gives
+  bool is_challenge = false;
 };
 base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const lab::LinkParts& link);
 std::string to_link(const lab::Answer& answer, const AnswerPosition& position);

@@ -36,6 +36,8 @@ constexpr std::array<ChapterTasks, 13> kChapterTasks{{
     {"context", "", "best_leader_site"},
 }};
 
+constexpr const char* kFigure2 = "figure-2";  // on the first path it is offered, but never next
+
 CourseItem answer_item(const std::string& id) { return {CourseItem::Kind::Answer, id}; }
 CourseItem lesson_item(const std::string& name) { return {CourseItem::Kind::Lesson, name}; }
 
@@ -77,7 +79,7 @@ std::vector<CourseItem> first_path() {
   std::vector<CourseItem> path;
   for (const lab::Answer& answer : invent_raft().answers) {
     path.push_back(answer_item(answer.id));
-    if (answer.run && !answer.run->attack.empty()) path.push_back(answer_item("figure-2"));
+    if (answer.run && !answer.run->attack.empty()) path.push_back(answer_item(kFigure2));
   }
   return path;
 }
@@ -104,11 +106,22 @@ std::string place_of_round(const lab::Chapter& chapter, const lab::Answer& answe
   return number == 0 ? "" : base::text(is_extra ? "Extra round " : "Round ", number, " of ", count);
 }
 
+const lab::Answer* ending_of(const lab::Chapter& chapter) {
+  const auto attack =
+      std::find_if(chapter.answers.begin(), chapter.answers.end(),
+                   [](const lab::Answer& one) { return one.run && !one.run->attack.empty(); });
+  return chapter.answers.end() - attack > 1 ? &attack[1] : nullptr;
+}
+
+std::string key_of_own_attack(const lab::Answer& round) { return "attack:" + round.id; }
+std::string key_of_first_try(const lab::Answer& round) { return "first-try:" + round.id; }
+
 std::optional<CourseItem> next_in_course(const CourseItem& item, bool on_first_path) {
   const bool is_round =
       item.kind == CourseItem::Kind::Answer && find_answer(item.name).chapter == &invent_raft();
-  const std::vector<CourseItem> order =
-      on_first_path || is_round || item == lesson_item(kTourLesson) ? order_of_path() : order_of_chapters();
+  const bool follows_path = on_first_path || is_round || item == lesson_item(kTourLesson);
+  std::vector<CourseItem> order = follows_path ? order_of_path() : order_of_chapters();
+  if (follows_path && item != answer_item(kFigure2)) std::erase(order, answer_item(kFigure2));
   const auto at = std::find(order.begin(), order.end(), item);
   return order.end() - at > 1 ? std::optional(at[1]) : std::nullopt;
 }
@@ -123,9 +136,12 @@ std::optional<CourseItem> item_to_continue(const std::vector<std::string>& finis
                                    [&](const CourseItem& item) { return item.key() == *key; });
       // Figure 2 is in both. It counts for the path if the reader has come that way.
       if (at == order.end() ||
-          (at->name == "figure-2" && is_open(at[-1]) && order.front().name == kTourLesson))
+          (at->name == kFigure2 && is_open(at[-1]) && order.front().name == kTourLesson))
         continue;
-      if (const auto next = std::find_if(at, order.end(), is_open); next != order.end()) return *next;
+      const auto is_next = [&](const CourseItem& item) {
+        return is_open(item) && (item.name != kFigure2 || order.front().name != kTourLesson);
+      };
+      if (const auto next = std::find_if(at, order.end(), is_next); next != order.end()) return *next;
     }
   }
   for (const std::vector<CourseItem>& order : {first_path(), order_of_chapters()}) {

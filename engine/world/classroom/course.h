@@ -35,6 +35,13 @@ bool is_on_first_path(const CourseItem& item);
 // "Round 7 of 10", or after the attack on the protocol "Extra round 1 of 4". Empty for an answer without a choice.
 std::string place_of_round(const lab::Chapter& chapter, const lab::Answer& answer);
 
+// The answer after the attack on the protocol. Null if there is none.
+const lab::Answer* ending_of(const lab::Chapter& chapter);
+// Stored like CourseItem::key(): the reader has found a round's attack without "Show me", or has chosen the right option
+// first.
+std::string key_of_own_attack(const lab::Answer& round);
+std::string key_of_first_try(const lab::Answer& round);
+
 // The next answer or lesson. Returns nullopt after the last one, and if the course or the path lacks the item. The tour
 // leads to the first path.
 std::optional<CourseItem> next_in_course(const CourseItem& item, bool on_first_path);

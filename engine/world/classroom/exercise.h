@@ -19,7 +19,7 @@
 
 #include "base/result.h"
 #include "classroom/turn.h"
-#include "lab/scenario/predicate.h"
+#include "lab/scenario/goals.h"
 #include "lab/scenario/scenario.h"
 #include "lab/timeline/run.h"
 
@@ -58,23 +58,9 @@ struct ExerciseExperiment {
   std::size_t winner = 0;  // the first row with the lowest value, from 1
 };
 
-// A state to be reached after all goals before it.
-struct Goal {
-  lab::Predicate reached;
-  std::string says;  // "Three servers have x = blue in their logs"
-};
-
-// How often an action may be done, counted as by acts_of().
-struct Allowance {
-  sim::Command::Kind kind = sim::Command::Kind::Crash;
-  std::uint32_t times = 0;
-};
-
-// A hint for students who end in this state without reaching the goals.
-struct Advice {
-  lab::Predicate holds;
-  std::string says;
-};
+using lab::Advice;
+using lab::Allowance;  // counted as by acts_of()
+using lab::Goal;       // to be reached after all goals before it
 
 // A possible submission. Its actions run one after the other, each when its time has come or its condition holds.
 struct Sample {

@@ -12,7 +12,7 @@ raftarium_module(
   NAME lab
   SOURCES
     scenario/lesson.cpp scenario/lesson_source.cpp scenario/lesson_text.cpp scenario/lesson_fields.cpp
-    scenario/chapter.cpp
+    scenario/chapter.cpp scenario/moves.cpp
     scenario/link.cpp scenario/predicate.cpp scenario/predicate_bounds.cpp
     scenario/predicate_parser.cpp scenario/predicate_sense.cpp scenario/scenario_cluster.cpp
     scenario/scenario_command.cpp scenario/scenario_read.cpp scenario/scenario_words.cpp
@@ -37,7 +37,7 @@ raftarium_module(
     scenario/formula.cpp scenario/changeable_rules.cpp scenario/changeable_rules_table.cpp scenario/rule_equivalence.cpp
     telling/rule_verdict.cpp scenario/scripted_cluster.cpp code/source_index.cpp code/code_page.cpp
   HEADERS
-    scenario/chapter.h scenario/stage_details.h telling/vote_grounds.h
+    scenario/chapter.h scenario/goals.h scenario/moves.h scenario/stage_details.h telling/vote_grounds.h
     scenario/lesson.h scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h scenario/validation.h
     scenario/scenario_json.h scenario/settings.h timeline/action_marks.h
     scenario/action.h scenario/regions.h scenario/rollout.h scenario/sites.h scenario/trigger.h

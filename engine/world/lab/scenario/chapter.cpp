@@ -197,9 +197,10 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
   AnswerRunSpec& run = *answer.run;
   const AnswerVariant failure = run.variants.front();
   const json::Words of_run{"scenario", "from", "do", "same", "hide", "harm", "steps"};
-  json::Words of_option{"value", "set", "then", "verdict", "adds"};
+  json::Words of_option{"value", "first", "set", "then", "verdict", "adds"};
   of_option.insert(of_option.end(), of_run.begin(), of_run.end());
   run.has_choice = true;
+  run.second_question = reader.text(choice, "choice", "second", kMaxWords, false);
   std::size_t right = 0;
   const json::Json* options = reader.array(choice, "choice", "options", kMaxOptions);
   for (std::size_t i = 0; options != nullptr && i < options->size(); ++i) {
@@ -208,6 +209,11 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
     if (!reader.is_object(one, path, of_option)) continue;
     AnswerVariant option = read_option_run(reader, one, path, failure, blocks);
     option.name = reader.text(one, path, "value", kMaxOptionWords, true);
+    option.first_answer = reader.text(one, path, "first", kMaxOptionWords, false);
+    if (!option.first_answer.empty() && run.second_question.empty())
+      reader.complain(path + ".first", R"(expected a "second" question in the choice)");
+    option.second_answer = option.first_answer.empty() ? "" : option.name;
+    option.name = option.first_answer.empty() ? option.name : option.first_answer + ". " + option.name;
     option.verdict = reader.text(one, path, "verdict", kMaxWords, true);
     option.adds = read_protocol_lines(reader, one, path, answer.id);
     right += option.adds.empty() ? 0U : 1U;
@@ -224,6 +230,66 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
   }
   if (right != 1 || options->size() < 2)
     reader.complain("choice", R"(expected several "options", of which one has "adds")");
+}
+
+void read_puzzle_moves(BlockReader& reader, const json::Json& turn, Puzzle& puzzle) {
+  json::Words kinds;
+  for (const MoveKind& kind : kMoveKinds) kinds.emplace_back(sim::describe(kind.action));
+  const json::Json allowed = turn.value("allowed", json::Json());
+  const bool has_allowed = reader.is_object(allowed, "allowed", kinds);
+  for (std::size_t i = 0; has_allowed && i < kinds.size(); ++i) {
+    if (const auto times = reader.integer(allowed, "allowed", kinds[i].c_str(), 1, Puzzle::kMaxMoves))
+      puzzle.allowed.push_back({kMoveKinds.at(i).action, static_cast<std::uint32_t>(*times)});
+  }
+  for (const std::string& text : read_words(reader, turn, "solution", Puzzle::kMaxMoves)) {
+    const std::optional<Move> move = parse_move(text);
+    move ? puzzle.solution.push_back(*move)
+         : reader.complain("solution",
+                           R"(expected moves such as "crash S1" or "drop S1 S2", got ")" + text + '"');
+  }
+  puzzle.par = puzzle.solution.size();
+  if (!turn.contains("solution") || turn["solution"].empty())
+    reader.miss("", {"solution"}, R"(expected a "solution" of one to four moves)");
+  constexpr sim::TimeUs kUsualWaitUs = 100'000;
+  puzzle.wait_us = reader.time(turn, "", "wait", kMaxAnswerUs).value_or(kUsualWaitUs);
+}
+
+void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run,
+                 const std::vector<Scenario>& blocks) {
+  constexpr std::size_t kMaxHints = 3;
+  if (!run.has_choice) return reader.complain("turn", R"(expected a "choice" too)");
+  if (!reader.is_object(turn, "turn",
+                        {"scenario", "from", "same", "hide", "steps", "task", "goal", "promise", "allowed",
+                         "wait", "solution", "hints", "advice", "stopped"}))
+    return;
+  AnswerVariant setup = read_option_run(reader, turn, "turn", run.variants.front(), blocks);
+  const json::Json goal = turn.value("goal", json::Json());
+  if (!reader.is_object(goal, "turn.goal", {"when", "says"})) return;
+  const auto reached = read_predicate(reader, goal, "turn.goal", "when", true, kAnyServers);
+  if (!reached) return;
+  setup.name = run.variants.front().name;
+  setup.shared = 0;
+  Puzzle puzzle{std::move(setup), {*reached, reader.text(goal, "turn.goal", "says", kMaxWords, true)}};
+  reader.within("turn", [&] {
+    puzzle.task = reader.text(turn, "", "task", kMaxWords, true);
+    puzzle.promise =
+        static_cast<std::size_t>(reader.integer(turn, "", "promise", 1, kMaxAnswerList).value_or(0));
+    puzzle.hints = read_words(reader, turn, "hints", kMaxHints);
+    read_puzzle_moves(reader, turn, puzzle);
+  });
+  const json::Json* advice = reader.array(turn, "turn", "advice", kMaxAnswerSteps);
+  for (std::size_t i = 0; advice != nullptr && i < advice->size(); ++i) {
+    const json::Json& one = (*advice)[i];
+    const std::string path = json::FieldReader::item("turn.advice", i);
+    if (!reader.is_object(one, path, {"if", "says"})) continue;
+    if (const auto holds = read_predicate(reader, one, path, "if", true, kAnyServers))
+      puzzle.advice.push_back({*holds, reader.text(one, path, "says", kMaxWords, true)});
+  }
+  const json::Json stopped = turn.value("stopped", json::Json());
+  if (!reader.is_object(stopped, "turn.stopped", {"from", "steps"})) return;
+  puzzle.stopped_from_us = reader.time(stopped, "turn.stopped", "from", kMaxAnswerUs);
+  add_answer_steps(reader, stopped, "turn.stopped", puzzle.stopped);
+  run.puzzle = std::make_shared<const Puzzle>(std::move(puzzle));
 }
 
 StageDetails read_stage_details(BlockReader& reader, const json::Json& root) {
@@ -271,7 +337,7 @@ void read_answer_run(BlockReader& reader, const json::Json& root, Answer& answer
   }
   const json::Words fields = field == "slider" ? json::Words{"label", "positions"}
                              : field == "choice"
-                                 ? json::Words{"label", "options"}
+                                 ? json::Words{"label", "second", "options"}
                                  : json::Words{"label", "set", "do", "same", "harm", "steps"};
   if (field.empty() || field == "attack" || !reader.is_object(root[field], field, fields)) return;
   run.control =
@@ -284,7 +350,7 @@ void read_answer_run(BlockReader& reader, const json::Json& root, Answer& answer
 void read_answer_fields(BlockReader& reader, const json::Json& root, Answer& answer,
                         const std::vector<Scenario>& blocks) {
   json::Words fields{"open",   "from",   "do",     "stage", "show", "details", "steps", "switch",
-                     "slider", "choice", "attack", "set",   "adds", "hide",    "harm"};
+                     "slider", "choice", "attack", "set",   "adds", "hide",    "harm",  "turn"};
   const auto is_given = [&](const std::string& field) { return root.contains(field); };
   if (!answer.run && std::any_of(fields.begin(), fields.end(), is_given)) answer.run.emplace();
   fields.insert(fields.begin(),
@@ -303,6 +369,7 @@ void read_answer_fields(BlockReader& reader, const json::Json& root, Answer& ans
   answer.code = reader.text(root, "", "code", kMaxAnswerName, false);
   if (answer.code.empty()) answer.code = answer.rule;
   if (answer.run) read_answer_run(reader, root, answer, blocks);
+  if (root.contains("turn")) read_puzzle(reader, root["turn"], *answer.run, blocks);
 }
 
 // Removes the bold sentence at the start of a text, which may contain code. Returns "" if there is none.

@@ -14,19 +14,21 @@
 //   ```
 //
 // An answer with a choice is a round: its run goes wrong, and the reader chooses the repair. The right option's
-// settings and lines carry over to the chapter's later rounds.
+// settings and lines carry over to the chapter's later rounds. With a turn, the reader makes the run go wrong.
 //
 // assets/answers/README.md has the block's fields. classroom/answer_check.h checks what they claim.
 
 #include <array>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/result.h"
+#include "lab/scenario/goals.h"
 #include "lab/scenario/lesson.h"
-#include "lab/scenario/predicate.h"
+#include "lab/scenario/moves.h"
 #include "lab/scenario/scenario.h"
 #include "lab/scenario/stage_details.h"
 
@@ -50,13 +52,13 @@ struct StepPoint {
 
 // A step ends with the first event, after the step before it, at which `until` holds and `server` applies `rule`.
 struct AnswerStep {
-  std::optional<Predicate> until;
-  raft::NodeId server;  // kNone: the step needs no decision
-  std::string rule;
-  std::optional<bool> taken;       // whether the server does what the rule says; nullopt: either
-  std::uint32_t line = 0;          // in the chapter's file
-  std::string says;                // one sentence
-  std::optional<Predicate> holds;  // the claims of that sentence
+  std::optional<Predicate> until{};
+  raft::NodeId server{};  // kNone: the step needs no decision
+  std::string rule{};
+  std::optional<bool> taken{};       // whether the server does what the rule says; nullopt: either
+  std::uint32_t line = 0;            // in the chapter's file
+  std::string says;                  // one sentence
+  std::optional<Predicate> holds{};  // the claims of that sentence
   std::vector<StepPoint> points;
   bool shows_decision = true;
   bool shows_timer = false;  // whether the decision restarts the election timer
@@ -92,6 +94,28 @@ struct AnswerVariant {
   bool is_sequel = false;              // a second run with the option of the variant before it
   std::string verdict{};               // why the option is wrong or right
   Protocol adds{};                     // empty unless it is right
+  // If the choice asks two questions: the option's answers to them. Its name has both.
+  std::string first_answer{};
+  std::string second_answer{};
+};
+
+// The reader's turn in a round: a prepared position, a goal and a few moves. classroom/attack.h plays it.
+struct Puzzle {
+  static constexpr std::size_t kMaxMoves = 4;
+
+  AnswerVariant setup;  // its last step is the position
+  Goal goal;
+  std::string task{};       // "make your protocol lose x = 9."
+  std::size_t promise = 0;  // the number of the write that the attack loses; 0: none
+  std::vector<Allowance> allowed{};
+  std::size_t par = 0;  // the number of moves
+  sim::TimeUs wait_us = 0;
+  Moves solution{};
+  std::vector<std::string> hints{};
+  std::vector<Advice> advice{};
+  // How the right option stops any winning attack, and where playing begins if not at the position.
+  std::vector<AnswerStep> stopped{};
+  std::optional<sim::TimeUs> stopped_from_us{};
 };
 
 struct AnswerRunSpec {
@@ -105,10 +129,12 @@ struct AnswerRunSpec {
   std::size_t usual = 0;                // the variant that opens first
   StageDetails details;
 
-  bool has_choice = false;  // the first variant is the failure, and the others are the options
-  std::string attack;       // what to say when the search has attacked the protocol; empty if it does not
-  std::string settings;     // of all variants, one per line
-  Protocol protocol;        // when the round begins
+  bool has_choice = false;               // the first variant is the failure, and the others are the options
+  std::string second_question;           // of the choice; may be empty
+  std::shared_ptr<const Puzzle> puzzle;  // in place of watching the failure; may be null
+  std::string attack;    // what to say when the search has attacked the protocol; empty if it does not
+  std::string settings;  // of all variants, one per line
+  Protocol protocol;     // when the round begins
 
   bool is_round() const { return has_choice || !attack.empty(); }
   const AnswerVariant* right_option() const;  // null without a choice

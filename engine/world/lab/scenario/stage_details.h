@@ -16,13 +16,15 @@ enum class StageDetail : std::uint8_t {
   MatchIndex,
   Votes,
   Fields,
-  Disks
+  Disks,
+  Majorities,
+  Previous
 };
 
 // In the order of StageDetail.
 inline constexpr std::array kStageDetailNames{"client",      "timers",    "commits",    "commitIndex",
                                               "lastApplied", "nextIndex", "matchIndex", "votes",
-                                              "fields",      "disks"};
+                                              "fields",      "disks",     "majorities", "previous"};
 
 struct StageDetails {
   std::uint64_t bits = 0;

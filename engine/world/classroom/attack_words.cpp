@@ -1,0 +1,158 @@
+#include "classroom/attack_words.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "kv/command.h"
+#include "lab/timeline/decisions.h"
+
+namespace raftarium::classroom {
+namespace {
+
+std::string assignment_in_words(const sim::Request& request) {
+  return request.key() + " = " + request.written();
+}
+
+// "S1", "S1 and S2", "S1, S2 and S3"
+std::string subjects_of(const sim::World& world, std::vector<lab::StepPoint> points) {
+  std::sort(points.begin(), points.end(),
+            [](const lab::StepPoint& a, const lab::StepPoint& b) { return a.server < b.server; });
+  std::string names;
+  for (std::size_t i = 0; i < points.size(); ++i)
+    names += (i == 0 ? "" : i + 1 == points.size() ? " and " : ", ") + world.name(points[i].server);
+  return names;
+}
+
+}  // namespace
+
+ConsequenceTeller::Seen ConsequenceTeller::look_at(const sim::World& world) {
+  constexpr std::uint64_t kMaxEntries = 50;
+  Seen seen;
+  for (const raft::NodeId id : world.members()) {
+    const member::Member& member = world.member(id);
+    SeenServer& server = seen.servers.emplace_back(SeenServer{member.running()});
+    if (!server.runs) continue;
+    const raft::Status& status = member.status();
+    server.role = status.soft_state.role;
+    server.term = status.hard_state.term;
+    if (status.first_index.value() != 1 || status.last_index.is_zero() ||
+        status.last_index.value() > kMaxEntries)
+      continue;
+    for (const raft::Entry& entry :
+         member.node().entries(status.first_index, status.last_index + 1, raft::kNoLimit).entries) {
+      const auto command = kv::decode(entry.data);
+      server.log.push_back({entry.term, command && !command->key.empty()
+                                            ? command->key + " = " + command->value
+                                            : "an entry"});
+    }
+  }
+  for (std::size_t i = 0; i < world.requests().size(); ++i)
+    seen.requests.push_back(world.requests()[i].state);
+  return seen;
+}
+
+void ConsequenceTeller::add(const char* verb, const std::string& rest, const lab::StepPoint& point) {
+  const auto same = std::find_if(clauses_.begin(), clauses_.end(),
+                                 [&](const Clause& one) { return one.verb == verb && one.rest == rest; });
+  if (same == clauses_.end()) return clauses_.push_back({verb, rest, {point}});
+  same->points.push_back(point);
+}
+
+void ConsequenceTeller::compare_roles(raft::NodeId id, const SeenServer& before, const SeenServer& now) {
+  const std::string term = base::text("term ", now.term.value());
+  if (now.role == raft::Role::Leader && before.role != now.role) {
+    hidden_.votes ? add("take", " over as leader", {id})
+                  : add("win", hidden_.terms ? " the election" : " " + term, {id});
+  } else if (now.role == raft::Role::Candidate && (before.role != now.role || before.term != now.term) &&
+             !hidden_.votes) {
+    add("ask", hidden_.terms ? " for votes" : " for votes in " + term, {id});
+  } else if (before.role == raft::Role::Leader && now.role == raft::Role::Follower) {
+    add("step", hidden_.terms ? " down" : " down on hearing of " + term, {id});
+  }
+}
+
+void ConsequenceTeller::compare_logs(raft::NodeId id, const SeenServer& before, const SeenServer& now) {
+  const auto [lost, added] =
+      std::mismatch(before.log.begin(), before.log.end(), now.log.begin(), now.log.end());
+  const auto listed = [](auto from, auto to) {
+    std::string text = from->text;
+    return to - from == 1   ? text
+           : to - from == 2 ? text + " and " + (from + 1)->text
+                            : base::text(to - from, " entries");
+  };
+  const lab::StepPoint cells{id, raft::Index(static_cast<std::uint64_t>(added - now.log.begin()) + 1),
+                             raft::Index(now.log.size())};
+  if (lost != before.log.end() && added != now.log.end()) {
+    add("replace", " " + listed(lost, before.log.end()) + " with " + listed(added, now.log.end()), cells);
+  } else if (lost != before.log.end()) {
+    add("delete", " " + listed(lost, before.log.end()), {id});
+  } else if (added != now.log.end()) {
+    add("store", " " + listed(added, now.log.end()), cells);
+  }
+}
+
+void ConsequenceTeller::tell(const sim::World& world, std::string first,
+                             std::vector<lab::StepPoint> points) {
+  Seen now = look_at(world);
+  for (std::size_t i = 0; i < std::min(seen_.servers.size(), now.servers.size()); ++i) {
+    if (!seen_.servers[i].runs || !now.servers[i].runs) continue;
+    compare_roles(raft::NodeId(i + 1), seen_.servers[i], now.servers[i]);
+    compare_logs(raft::NodeId(i + 1), seen_.servers[i], now.servers[i]);
+  }
+  const auto say = [&](const std::string& sentence) { first += (first.empty() ? "" : " ") + sentence; };
+  for (const Clause& clause : std::exchange(clauses_, {})) {
+    say(base::text(subjects_of(world, clause.points), ' ', clause.verb,
+                   clause.points.size() == 1 ? "s" : "", clause.rest, '.'));
+    points.insert(points.end(), clause.points.begin(), clause.points.end());
+  }
+  for (std::size_t i = 0; i < seen_.requests.size(); ++i) {
+    const sim::Request& request = world.requests()[i];
+    if (request.state == seen_.requests[i] || request.is_read()) continue;
+    say(request.state == sim::RequestState::Committed
+            ? "The client is told that " + assignment_in_words(request) + " is saved."
+            : "The client gives up on " + assignment_in_words(request) + '.');
+  }
+  seen_ = std::move(now);
+  if (!first.empty()) told_.push_back({world.now_us(), std::move(first), std::move(points)});
+}
+
+void ConsequenceTeller::tell_move(const lab::Move& move, const sim::World& world) {
+  using Kind = sim::Command::Kind;
+  const std::string name = world.name(move.server);
+  std::string says = name + " times out.";
+  if (move.action == Kind::Put && !world.requests().empty()) {
+    says = base::text("A client sends ", assignment_in_words(world.requests()[world.requests().size() - 1]),
+                      " to ", name, '.');
+  } else if (move.action == Kind::Restart) {
+    const member::Member& member = world.member(move.server);
+    says = name + (member.running() && member.status().last_index.is_zero() ? " restarts with an empty log."
+                                                                            : " restarts.");
+  } else if (move.action == Kind::Drop) {
+    says = base::text("The network loses what ", name, " has sent to ", world.name(move.to), '.');
+  } else if (move.action != Kind::Timeout) {
+    says = name + (move.action == Kind::Crash     ? " crashes."
+                   : move.action == Kind::Isolate ? " is cut off from the others."
+                                                  : " can be reached again.");
+  }
+  tell(world, std::move(says), {{move.server}});
+}
+
+void ConsequenceTeller::play_instant(lab::Run& run, sim::TimeUs time_us) {
+  lab::DecisionLog log;
+  bool has_events = false;
+  while (run.has_due(time_us, {})) {
+    log.observe_step(run, run.world(), [&] { run.step(); });
+    has_events = has_events || !run.world().events().empty();
+  }
+  run.run_until(time_us, {});
+  for (const lab::TimedDecision& one : log.decisions) {
+    const raft::Decision& decision = one.decision;
+    if (!hidden_.votes && !decision.ruling && decision.rule == raft::Rule::Vote)
+      add(decision.taken ? "vote" : "refuse",
+          (decision.taken ? " for " : " ") + run.world().name(decision.peer), {decision.node});
+  }
+  if (has_events) tell(run.world(), {}, {});
+}
+
+}  // namespace raftarium::classroom

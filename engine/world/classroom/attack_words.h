@@ -1,0 +1,66 @@
+#pragma once
+// The captions of an attack (attack.h). Unlike the story's lines, they use only words that the reader has invented.
+
+#include <string>
+#include <vector>
+
+#include "lab/scenario/chapter.h"
+#include "lab/timeline/run.h"
+
+namespace raftarium::classroom {
+
+struct Consequence {
+  sim::TimeUs time_us = 0;  // after all events of that time
+  std::string says;
+  std::vector<lab::StepPoint> points;
+};
+
+// Compares the world before and after each instant, and words what has changed.
+class ConsequenceTeller {
+ public:
+  ConsequenceTeller(const sim::World& world, const lab::HiddenParts& hidden)
+      : hidden_(hidden), seen_(look_at(world)) {}
+
+  // Call it right after the move. It always adds a consequence.
+  void tell_move(const lab::Move& move, const sim::World& world);
+  // Plays the run up to this time, before which nothing is due.
+  void play_instant(lab::Run& run, sim::TimeUs time_us);
+  const std::vector<Consequence>& told() const { return told_; }
+
+ private:
+  struct SeenEntry {
+    raft::Term term;
+    std::string text;  // "x = 1"
+    friend bool operator==(const SeenEntry&, const SeenEntry&) = default;
+  };
+  struct SeenServer {
+    bool runs = false;
+    raft::Role role = raft::Role::Follower;
+    raft::Term term{};
+    std::vector<SeenEntry> log{};
+  };
+  struct Seen {
+    std::vector<SeenServer> servers;
+    std::vector<sim::RequestState> requests;
+  };
+  // What one or more servers do. "S2 and S3 store x = 1" has the verb "store".
+  struct Clause {
+    std::string verb;
+    std::string rest;
+    std::vector<lab::StepPoint> points;  // one for each server
+  };
+
+  static Seen look_at(const sim::World& world);
+  void add(const char* verb, const std::string& rest, const lab::StepPoint& point);
+  void compare_roles(raft::NodeId id, const SeenServer& before, const SeenServer& now);
+  void compare_logs(raft::NodeId id, const SeenServer& before, const SeenServer& now);
+  // Ends an instant. `first`: a sentence before those that the changes give.
+  void tell(const sim::World& world, std::string first, std::vector<lab::StepPoint> points);
+
+  lab::HiddenParts hidden_;
+  Seen seen_;
+  std::vector<Clause> clauses_;  // of the present instant
+  std::vector<Consequence> told_;
+};
+
+}  // namespace raftarium::classroom

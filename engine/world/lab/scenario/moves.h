@@ -1,0 +1,48 @@
+#pragma once
+// Move: what the reader does in a turn of a round, at one server or at the messages on one link.
+
+#include <array>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/command.h"
+
+namespace raftarium::lab {
+
+struct MoveKind {
+  sim::Command::Kind action;  // its name is the move's in files and links
+  const char* button;         // at the server or the message
+  const char* words;          // before the server's name
+};
+// "heal" reconnects a server, and "drop" loses all that is on its way from one server to another.
+inline constexpr std::array<MoveKind, 7> kMoveKinds{{{sim::Command::Kind::Put, "Write", "Write at"},
+                                                     {sim::Command::Kind::Crash, "Crash", "Crash"},
+                                                     {sim::Command::Kind::Restart, "Restart", "Restart"},
+                                                     {sim::Command::Kind::Timeout, "Time out", "Time out"},
+                                                     {sim::Command::Kind::Isolate, "Isolate", "Isolate"},
+                                                     {sim::Command::Kind::Heal, "Reconnect", "Reconnect"},
+                                                     {sim::Command::Kind::Drop, "Drop", "Drop"}}};
+
+struct Move {
+  sim::Command::Kind action = sim::Command::Kind::Crash;  // one of kMoveKinds
+  raft::NodeId server;
+  raft::NodeId to{};  // of "drop"
+
+  const MoveKind& kind() const;
+  std::string label() const;  // "Reconnect S1", "Drop S1→S5"
+  friend bool operator==(const Move&, const Move&) = default;
+};
+using Moves = std::vector<Move>;
+
+// Not for a world: it only names the move.
+sim::Command command_of(const Move& move);
+
+// In a file: "crash S1" or "drop S1 S5". A link has dots in place of the spaces, and dashes between the moves.
+std::optional<Move> parse_move(std::string_view text);
+std::optional<Moves> moves_in_link(std::string_view text);
+std::string to_link(const Moves& moves);
+std::string labels_of(const Moves& moves);  // "Reconnect S1, Time out S1"
+
+}  // namespace raftarium::lab
