@@ -13,6 +13,7 @@ struct AnswerCard : classroom::AnswerPlace {
   std::size_t steps_seen = 0;                           // of this variant
   bool is_solved = false;                               // a round's right option has been played
   std::shared_ptr<const classroom::Reading> reading{};  // null if it is read in the course
+  std::shared_ptr<const lab::AnswerRunSpec> own_run{};  // with the reader's moves; null: the answer's
 
   bool is_built_in() const { return reading == nullptr || reading->own == nullptr; }
   // Another answer of its reading, or else of the course.
@@ -21,12 +22,11 @@ struct AnswerCard : classroom::AnswerPlace {
     return place.answer != nullptr ? place : classroom::find_answer(id);
   }
 
-  // REQUIRES: the answer has a run.
-  const lab::AnswerVariant& variant() const { return answer->run->variants[position.variant]; }
-  // Whether the sheet "Your protocol" has a line. REQUIRES: the answer has a run.
-  bool has_protocol() const {
-    return !answer->run->protocol.empty() || (is_solved && answer->run->has_choice);
-  }
+  // These REQUIRE that the answer has a run.
+  const lab::AnswerRunSpec& spec() const { return own_run != nullptr ? *own_run : *answer->run; }
+  const lab::AnswerVariant& variant() const { return spec().variants[position.variant]; }
+  // Whether the sheet "Your protocol" has a line.
+  bool has_protocol() const { return !spec().protocol.empty() || (is_solved && spec().has_choice); }
 };
 
 }  // namespace raftarium::viz

@@ -69,6 +69,13 @@ struct Card {
     std::size_t count = 0;
     bool applies = true;
   };
+  // The reader's turn in a round. It has its own buttons.
+  struct Turn {
+    lab::Moves made;
+    std::size_t par;
+    std::string show;  // label of the button that shows the solution
+    bool has_failed = false;
+  };
   std::uint64_t id = 0;   // unique
   std::string part_of{};  // heading above the title; may be empty
   std::string title;
@@ -116,6 +123,7 @@ struct Card {
   std::size_t steps = 0;
   bool harms = false;     // the step shows what goes wrong without a rule
   bool finishes = false;  // the main button leaves the answer
+  std::optional<Turn> turn{};
 };
 
 struct Chrome {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "classroom/task_set.h"
+#include "lab/scenario/moves.h"
 #include "lab/scenario/stage_details.h"
 #include "raft/decision.h"
 #include "raft/types.h"
@@ -262,6 +263,9 @@ struct Guidance {
   // Of an answer's run, whose stage leaves out the other ones.
   std::optional<lab::StageDetails> details;
   std::optional<lab::HiddenParts> round;  // set in a round of Invent Raft
+  std::optional<lab::Moves> moves;  // set in the reader's turn: the only actions that the stage offers
+  std::string promise;              // what a client was told: "x=9 is saved"; may be empty
+  bool is_promise_broken = false;
 
   const Traits& traits() const { return kTraits.at(static_cast<std::size_t>(mode)); }
   bool leads() const { return traits().leads; }

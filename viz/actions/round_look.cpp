@@ -50,6 +50,9 @@ void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
   // Notes of harm name Raft's properties. The step's sentence says the same in the reader's words.
   for (MemberView& member : frame.members) {
     member.harm.note.clear();
+    // A struck entry under a log that never had it would seem to have been there.
+    if (member.past.ghosts.empty() && std::string_view(member.harm.how) == "missing")
+      member.harm.lost.clear();
     if (hidden.votes) member.status.hard_state.vote = raft::kNone;
     member.known.timer = member.known.timer && !hidden.timers;
   }

@@ -64,6 +64,8 @@ class Activity : public FrameFilter {
   virtual SettingsAccess settings() const { return {}; }
   // The user changes settings, one per line. Returns true if the activity carries that out itself.
   virtual bool takes_change(const std::string& /*changes*/) { return false; }
+  // The user acts on the cluster. Returns true if the activity carries that out itself, or has said why not.
+  virtual bool takes_command(const sim::Command& /*command*/) { return false; }
   // Returns why the command is not allowed here, or an empty text.
   virtual std::string refusal(const sim::Command& /*command*/) const { return {}; }
   virtual void acted(const sim::Command& command, bool on_new_branch);

@@ -40,11 +40,27 @@ void AnswerActivity::end() {
   bench().selection().stage.rows = had_rows_;
 }
 
+classroom::AnswerRun AnswerActivity::run_of_variant(std::size_t variant) const {
+  return classroom::run_of(*card_.answer, variant).value();
+}
+
+void AnswerActivity::set_own_run(std::shared_ptr<const lab::AnswerRunSpec> run,
+                                 std::optional<lab::Moves> moves) {
+  card_.own_run = std::move(run);
+  card_.position.moves = std::move(moves);
+  is_outdated_ = true;
+}
+
+bool AnswerActivity::is_open(std::size_t variant) const {
+  return variant == stop().variant && phase() != Phase::Detour && !is_outdated_;
+}
+
 // Also takes back what the user has done.
 void AnswerActivity::open_run(std::size_t variant) {
   const bool has_run = card_.answer->run.has_value();
   if (std::exchange(card_.position.variant, variant) != variant) card_.steps_seen = 0;
-  if (has_run) run_ = classroom::run_of(*card_.answer, variant).value();
+  if (has_run) run_ = run_of_variant(variant);
+  is_outdated_ = false;
   bench().load(has_run ? (card_.is_built_in() ? card_.answer->id : card_.reading->name) : kNewClusterName,
                has_run ? run_.scenario : new_cluster(), !has_run);
   bench().notices().dismiss();  // a run may have dangerous settings on purpose
@@ -65,7 +81,7 @@ void AnswerActivity::wait_at_start() {
 }
 
 void AnswerActivity::run_to(classroom::AnswerStop to) {
-  if (to.variant != stop().variant || phase() == Phase::Detour) open_run(to.variant);
+  if (!is_open(to.variant)) open_run(to.variant);
   classroom::seek_step_end(timeline(),
                            to.step == 0 ? classroom::StepEnd{run_.from_us} : run_.ends[to.step - 1]);
   at_ = to.step;
@@ -74,7 +90,7 @@ void AnswerActivity::run_to(classroom::AnswerStop to) {
 
 void AnswerActivity::stand_at(classroom::AnswerStop at) {
   if (run_.ends.empty()) return;
-  if (at.variant != stop().variant || phase() == Phase::Detour) open_run(at.variant);
+  if (!is_open(at.variant)) open_run(at.variant);
   at_ = std::min(at.step, run_.ends.size() - 1);
   classroom::seek_step_end(timeline(), target());
   arrive();
@@ -252,9 +268,13 @@ void AnswerActivity::trim(Frame& frame) const {
 std::string AnswerActivity::position_in_link() const {
   const bool is_at_start = run_.ends.empty() || phase() == Phase::Ready ||
                            (stop() == classroom::AnswerStop{spec().usual, 0} && !spec().is_round());
-  const bool is_first = card_.reading == nullptr || card_.reading->answers.front().answer == card_.answer;
-  return (is_first ? "" : "&answer=" + card_.answer->id) +
+  return answer_in_link() +
          (is_at_start ? "" : classroom::to_link(*card_.answer, {card_.position.variant, at_}));
+}
+
+std::string AnswerActivity::answer_in_link() const {
+  const bool is_first = card_.reading == nullptr || card_.reading->answers.front().answer == card_.answer;
+  return is_first ? "" : "&answer=" + card_.answer->id;
 }
 
 }  // namespace raftarium::viz

@@ -2,6 +2,8 @@
 // AnswerActivity: the user reads an answer, and watches its run step by step. classroom/answer_moves.h has the rules.
 
 #include <cstddef>
+#include <memory>
+#include <optional>
 #include <string>
 
 #include "classroom/answer_moves.h"
@@ -46,13 +48,19 @@ class AnswerActivity : public StepPlayer {
 
  protected:
   const AnswerCard& answer_card() const { return card_; }
-  // These four REQUIRE that the answer has a run.
-  const lab::AnswerRunSpec& spec() const { return *card_.answer->run; }
+  StudentWork& work() const { return work_; }
+  // These REQUIRE that the answer has a run.
+  const lab::AnswerRunSpec& spec() const { return card_.spec(); }
+  virtual classroom::AnswerRun run_of_variant(std::size_t variant) const;
+  // Replaces spec(). Call run_to() or stand_at() next.
+  void set_own_run(std::shared_ptr<const lab::AnswerRunSpec> run, std::optional<lab::Moves> moves = {});
   classroom::NextMove next_move() const;
   void run_to(classroom::AnswerStop to);
+  void stand_at(classroom::AnswerStop at);
   void wait_at_start();
 
   classroom::AnswerStop stop() const { return {card_.position.variant, at_}; }
+  std::string answer_in_link() const;  // empty unless its reading has another one first
   virtual Card make_card() const;
   void arrive() override;
   void show_step() override;
@@ -62,7 +70,7 @@ class AnswerActivity : public StepPlayer {
   classroom::CourseItem item() const { return {classroom::CourseItem::Kind::Answer, card_.answer->id}; }
   classroom::StepEnd target() const override { return run_.ends[at_]; }
   void open_run(std::size_t variant);
-  void stand_at(classroom::AnswerStop at);
+  bool is_open(std::size_t variant) const;
   const char* label_of_finish() const;
   void finish();
   void open_previous();
@@ -71,6 +79,7 @@ class AnswerActivity : public StepPlayer {
   AnswerCard card_;
   bool had_rows_ = false;     // the user's own arrangement
   classroom::AnswerRun run_;  // has no steps if the answer is only text
+  bool is_outdated_ = false;  // run_ is of another spec()
   std::size_t at_ = 0;
   bool presents_ = false;  // when the card was made
 };

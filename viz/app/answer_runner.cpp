@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "viz/app/round_activity.h"
+#include "viz/app/puzzle_activity.h"
 
 namespace raftarium::viz {
 namespace {
@@ -20,6 +20,18 @@ bool has_room_for_answer(const Workbench& bench) {
 
 bool is_round(const lab::Answer& answer) { return answer.run && answer.run->is_round(); }
 
+// Returns nullopt if there is no turn, and for a link to one of the chapter's own steps.
+std::optional<lab::Answer> puzzle_to_play(const AnswerCard& card) {
+  const lab::Answer& answer = *card.answer;
+  const classroom::AnswerPosition& position = card.position;
+  if (!answer.run || !answer.run->puzzle ||
+      (!position.moves && (position.step || position.variant != answer.run->usual)))
+    return std::nullopt;
+  std::optional<lab::Answer> played =
+      position.is_challenge ? classroom::as_challenge(*card.chapter, answer) : answer;
+  return played && classroom::play_attack(*played, {}) ? played : std::nullopt;
+}
+
 AnswerCard card_at_start(const classroom::AnswerPlace& place) {
   return {place, {place.answer->run ? place.answer->run->usual : 0}};
 }
@@ -31,8 +43,14 @@ void AnswerRunner::play(const AnswerCard& card) {
   sessions_.leave();
   sessions_.set_place({});
   if (card.reading == nullptr && card.chapter == &classroom::invent_raft()) work_.set_follows_path(true);
-  bench_.begin(is_round(*card.answer) ? std::make_unique<RoundActivity>(bench_, work_, host_, card)
-                                      : std::make_unique<AnswerActivity>(bench_, work_, card));
+  if (std::optional<lab::Answer> puzzle = puzzle_to_play(card)) {
+    bench_.begin(std::make_unique<PuzzleActivity>(bench_, work_, host_, card, std::move(*puzzle)));
+  } else {
+    bench_.begin(is_round(*card.answer) ? std::make_unique<RoundActivity>(bench_, work_, host_, card)
+                                        : std::make_unique<AnswerActivity>(bench_, work_, card));
+    if (card.position.is_challenge)
+      bench_.say("link: challenge: no finished protocol follows this round", true);
+  }
   sessions_.announce();
   bench_.refresh();
 }
@@ -62,19 +80,20 @@ void AnswerRunner::play_as_linked(AnswerCard card, const lab::LinkParts& link) {
   if (!position) bench_.say(position.error().message, true);
 }
 
-base::Status AnswerRunner::ask(const std::string& id) {
+base::Status AnswerRunner::ask(const std::string& id, bool as_challenge) {
+  const lab::LinkParts link{as_challenge ? "challenge=" : "", {}};
   if (const auto shown = bench_.selection().answer;
       shown && shown->reading && shown->reading->find(id).answer != nullptr) {
     AnswerCard card = card_at_start(shown->reading->find(id));
     card.reading = shown->reading;
-    play_as_linked(std::move(card), {});
+    play_as_linked(std::move(card), link);
     return {};
   }
   const lab::Answer* answer = classroom::find_answer(id).answer;
   const bool has_own_run = bench_.selection().guide.mode != Guidance::Mode::FirstPlay;
-  if (answer == nullptr || !has_room_for_answer(bench_) ||
+  if (answer == nullptr || as_challenge || !has_room_for_answer(bench_) ||
       (!bench_.is_led() && (answer->run || !has_own_run)))
-    return open(id);
+    return open(id, link);
   bench_.playback().pause();
   return show(id);
 }

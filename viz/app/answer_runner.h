@@ -22,7 +22,7 @@ class AnswerRunner {
   base::Status open(classroom::Reading reading, const lab::LinkParts& link);
   // The same, but a lesson or an exercise stays open, with the answer's text beside it. So does the user's own cluster
   // if the answer has no run.
-  base::Status ask(const std::string& id);
+  base::Status ask(const std::string& id, bool as_challenge = false);
   // Shows only its text, beside the open cluster.
   base::Status show(const std::string& id);
   void open_in_course(const cmd::OpenCourseItem& command);

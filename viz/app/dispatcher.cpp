@@ -149,7 +149,7 @@ void Dispatcher::open(const cmd::Opening& command) {
       [&](const cmd::OpenExperiment& open) {
         notices.report(to_.views.open_experiment(open.name, open.name));
       },
-      [&](const cmd::OpenAnswer& open) { notices.report(to_.answers.ask(open.id)); },
+      [&](const cmd::OpenAnswer& open) { notices.report(to_.answers.ask(open.id, open.as_challenge)); },
       [&](const cmd::OpenCourseItem& open) { to_.answers.open_in_course(open); },
       [&](const cmd::OpenLesson& open) { notices.report(to_.tasks.open_lesson(open.name)); },
       [&](const cmd::OpenExercise& open) {
@@ -172,6 +172,7 @@ void Dispatcher::open(const cmd::Opening& command) {
 // Only the document's own runs can be changed, so a run beside the chart opens in Watch first.
 void Dispatcher::act(const std::vector<sim::Command>& commands) {
   Workbench& bench = to_.bench;
+  if (!commands.empty() && bench.activity().takes_command(commands.front())) return;
   if (bench.shows_preview()) {
     if (const base::Status opened = to_.views.carry_out(cmd::OpenRun{}); !opened)
       return bench.notices().report(opened);

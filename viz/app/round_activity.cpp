@@ -1,11 +1,14 @@
 #include "viz/app/round_activity.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/text.h"
 #include "classroom/answer_check.h"
+#include "classroom/attack.h"
+#include "classroom/course.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -15,16 +18,25 @@ void RoundActivity::end() {
   AnswerActivity::end();
 }
 
-std::vector<std::size_t> RoundActivity::options() const {
-  std::vector<std::size_t> found;
+std::vector<RoundActivity::Option> RoundActivity::options() const {
+  std::vector<Option> found;
   for (std::size_t i = 0; i < spec().variants.size(); ++i) {
-    if (i != spec().usual && !spec().variants[i].is_sequel) found.push_back(i);
+    const std::string& first = spec().variants[i].first_answer;
+    const bool asks_more = first_answer_.empty() && !first.empty();
+    const auto shares_it = [&](const Option& other) {
+      return spec().variants[other.variant].first_answer == first;
+    };
+    if (i == spec().usual || spec().variants[i].is_sequel ||
+        (!first_answer_.empty() && first != first_answer_) ||
+        (asks_more && std::any_of(found.begin(), found.end(), shares_it)))
+      continue;
+    found.push_back({i, asks_more});
   }
   return found;
 }
 
 bool RoundActivity::offers_attack() const {
-  return phase() == Phase::Over && !spec().attack.empty() && host_.search && !verdict_ &&
+  return phase() == Phase::Over && !spec().attack.empty() && host_.search && !verdict_ && !is_replaying_ &&
          classroom::attack_refusal(*answer_card().answer).empty();
 }
 
@@ -32,8 +44,9 @@ bool RoundActivity::asks_class() const {
   return bench().selection().presenting && !bench().chrome().card->choices.empty();
 }
 
-bool RoundActivity::has_failed(std::size_t variant) const {
-  return std::find(tried_.begin(), tried_.end(), spec().variants[variant].name) != tried_.end();
+bool RoundActivity::has_failed(const Option& option) const {
+  return !option.asks_more &&
+         std::find(tried_.begin(), tried_.end(), spec().variants[option.variant].name) != tried_.end();
 }
 
 void RoundActivity::previous_moment() {
@@ -49,29 +62,116 @@ bool RoundActivity::takes_remote() {
 }
 
 void RoundActivity::arrive() {
-  if (next_move().kind == classroom::NextMove::Kind::Choose) tried_.push_back(answer_card().variant().name);
-  const std::vector<std::size_t> all = options();
+  constexpr double kGlanceS = 0.6;
+  constexpr double kLettersPerS = 30;
+  const classroom::NextMove::Kind next = next_move().kind;
+  const bool is_option = stop().variant != spec().usual && spec().has_choice;
+  if (next == classroom::NextMove::Kind::Choose && is_option)
+    tried_.push_back(answer_card().variant().name);
+  // A reader who returns to a round knows its answer.
+  const bool is_first_try =
+      next == classroom::NextMove::Kind::Finish && has_chosen_ && tried_.empty() &&
+      answer_card().is_built_in() &&
+      !bench().chrome().is_done(
+          classroom::CourseItem{classroom::CourseItem::Kind::Answer, answer_card().answer->id}.key());
+  if (is_first_try) work().note_followed(classroom::key_of_first_try(*answer_card().answer));
+  const std::vector<Option> all = options();
   highlighted_ = 0;
   while (highlighted_ + 1 < all.size() && has_failed(all[highlighted_])) ++highlighted_;
+  const std::vector<lab::AnswerStep>& steps = answer_card().variant().steps;
+  unread_s_ = is_replaying_ ? 2 * kGlanceS
+                            : kGlanceS + static_cast<double>(steps[stop().step].says.size()) / kLettersPerS;
   AnswerActivity::arrive();
+}
+
+double RoundActivity::longest_step_s() const {
+  constexpr double kConsequenceS = 1.2;
+  return !plays_by_itself() ? AnswerActivity::longest_step_s()
+         : is_replaying_    ? 2 * kConsequenceS
+                            : kConsequenceS;
+}
+
+void RoundActivity::begin_picture(double real_s) {
+  AnswerActivity::begin_picture(real_s);
+  if (!plays_by_itself() || (phase() != Phase::Stopped && phase() != Phase::Over)) return;
+  unread_s_ -= real_s;
+  bench().wake();
+  if (unread_s_ <= 0) play_on();
+}
+
+void RoundActivity::play_on() {
+  if (stop().variant + 1 < spec().variants.size()) return run_to({stop().variant + 1, 0});
+  is_replaying_ = false;
+  show_step();
+}
+
+classroom::AnswerRun RoundActivity::run_of_variant(std::size_t variant) const {
+  return variant == 0 || replays_.empty() ? AnswerActivity::run_of_variant(variant)
+                                          : replays_.at(variant - 1);
+}
+
+void RoundActivity::replay_attacks() {
+  auto own = std::make_shared<lab::AnswerRunSpec>(*answer_card().answer->run);
+  for (const lab::Answer& round : answer_card().chapter->answers) {
+    if (&round == answer_card().answer) break;
+    if (!round.run || !round.run->puzzle || !classroom::play_attack(round, round.run->puzzle->solution))
+      continue;
+    const lab::Moves& moves = round.run->puzzle->solution;
+    classroom::Defence defence = classroom::against_settings(round, moves, own->settings);
+    auto scenario = classroom::scenario_of_answer(round, defence.variant);
+    if (!scenario) continue;
+    replays_.push_back({std::move(*scenario), defence.variant.from_us, {{defence.end_us}}});
+    defence.variant.harms = !defence.holds;
+    defence.variant.steps = {
+        {.says = base::text("Attack ", replays_.size(), ": ", lab::labels_of(moves), '.'),
+         .shows_decision = false}};
+    own->variants.push_back(std::move(defence.variant));
+  }
+  if (replays_.empty()) return show_step();
+  is_replaying_ = true;
+  set_own_run(std::move(own));
+  run_to({1, 0});
 }
 
 void RoundActivity::next() {
   watch_user();
+  if (is_replaying_ && phase() != Phase::Detour) {
+    is_replaying_ = false;
+    return stand_at({spec().variants.size() - 1, 0});
+  }
   if (!offers_attack()) return AnswerActivity::next();
   if (progress_) return;
   progress_ = text::kSearchBegins;
-  host_.search(lab::verdict_request(timeline().scenario().cluster));
-  show_step();
+  host_.search(lab::verdict_request(AnswerActivity::run_of_variant(0).scenario.cluster));
+  replays_.empty() ? replay_attacks() : show_step();
 }
 
 void RoundActivity::back() {
-  if (phase() != Phase::Detour && !classroom::stop_before(spec(), stop())) return wait_at_start();
-  AnswerActivity::back();
+  is_replaying_ = false;
+  if (asks_second_question()) {
+    first_answer_.clear();
+    return arrive();
+  }
+  if (phase() == Phase::Detour || classroom::stop_before(spec(), stop())) return AnswerActivity::back();
+  // A link to one of the chapter's own steps has passed over the turn.
+  const bool lacks_turn = spec().puzzle && answer_card().own_run == nullptr;
+  lacks_turn ? bench().steer(cmd::OpenAnswer{answer_card().answer->id}) : wait_at_start();
 }
 
 void RoundActivity::choose(std::size_t option) {
-  if (option < options().size()) AnswerActivity::choose(options()[option]);
+  const std::vector<Option> all = options();
+  if (option >= all.size() || bench().chrome().card->turn) return;
+  has_chosen_ = true;
+  if (!all[option].asks_more) return AnswerActivity::choose(all[option].variant);
+  first_answer_ = spec().variants[all[option].variant].first_answer;
+  highlighted_ = 0;
+  show_step();
+}
+
+std::string RoundActivity::position_in_link() const {
+  if (replays_.empty() || stop().variant == 0) return AnswerActivity::position_in_link();
+  return answer_in_link() +
+         classroom::to_link(*answer_card().answer, {0, spec().variants.front().steps.size() - 1});
 }
 
 void RoundActivity::searched(const std::string& report, bool done) {
@@ -87,7 +187,14 @@ void RoundActivity::searched(const std::string& report, bool done) {
 }
 
 void RoundActivity::describe_attack(Card& card) const {
-  if (offers_attack()) {
+  if (is_replaying_) {
+    card.button = "Skip";
+    card.hint.clear();
+    card.finishes = card.waits = false;
+    card.is_good = phase() == Phase::Over && !card.harms;
+    card.finding = card.is_good ? "It fails against your protocol" : "";
+    card.verdict = card.harms ? "It still succeeds." : progress_.value_or("");
+  } else if (offers_attack()) {
     card.button = "Attack my protocol";
     card.busy = progress_.has_value();
     card.verdict =
@@ -105,6 +212,20 @@ void RoundActivity::describe_attack(Card& card) const {
   }
 }
 
+void RoundActivity::describe_choice(Card& card) const {
+  card.button.clear();
+  card.verdict = first_answer_.empty() ? spec().control : spec().second_question;
+  for (const Option& one : options()) {
+    const lab::AnswerVariant& option = spec().variants[one.variant];
+    card.choices.push_back({has_failed(one) ? Card::Choice::Mark::Wrong : Card::Choice::Mark::None,
+                            one.asks_more           ? option.first_answer
+                            : first_answer_.empty() ? option.name
+                                                    : option.second_answer,
+                            has_failed(one) ? "You tried this: " + option.verdict : ""});
+  }
+  if (bench().selection().presenting) card.choices[highlighted_].mark = Card::Choice::Mark::Chosen;
+}
+
 Card RoundActivity::make_card() const {
   Card card = AnswerActivity::make_card();
   const lab::Answer& answer = *answer_card().answer;
@@ -117,21 +238,15 @@ Card RoundActivity::make_card() const {
   } else if (phase() != Phase::Detour) {
     card.back = text::kCardBack;
   }
-  if (phase() != Phase::Over) return card;
+  if (phase() != Phase::Over && !(is_replaying_ && phase() == Phase::Running)) return card;
   if (!spec().has_choice) {
     describe_attack(card);
   } else if (card.finishes) {
     card.verdict = answer_card().variant().verdict;
     card.is_good = true;
+    card.finding = "Solved";
   } else {
-    card.button.clear();
-    card.verdict = spec().control;
-    for (const std::size_t number : options()) {
-      const lab::AnswerVariant& option = spec().variants[number];
-      card.choices.push_back({has_failed(number) ? Card::Choice::Mark::Wrong : Card::Choice::Mark::None,
-                              option.name, has_failed(number) ? "You tried this: " + option.verdict : ""});
-    }
-    if (bench().selection().presenting) card.choices[highlighted_].mark = Card::Choice::Mark::Chosen;
+    describe_choice(card);
   }
   return card;
 }

@@ -1,6 +1,6 @@
 #pragma once
 // RoundActivity: a round of Invent Raft. To an answer's player it adds an opening, the options that the reader has
-// tried, and the search that attacks the finished protocol.
+// tried, and the attack on the finished protocol: the chapter's turns once more, while the search runs.
 
 #include <optional>
 #include <string>
@@ -25,21 +25,46 @@ class RoundActivity : public AnswerActivity {
   void previous_moment() override;
   bool takes_remote() override;
   void searched(const std::string& report, bool done) override;
+  void begin_picture(double real_s) override;
+  std::string position_in_link() const override;
 
- private:
+ protected:
   Card make_card() const override;
   void arrive() override;
+  classroom::AnswerRun run_of_variant(std::size_t variant) const override;
+  // Whether the steps follow each other without the reader. If so, play_on() is called when one has been read.
+  virtual bool plays_by_itself() const { return is_replaying_; }
+  virtual void play_on();
+  bool asks_second_question() const {
+    return !first_answer_.empty() && phase() == Phase::Over && !answer_card().is_solved;
+  }
+
+ private:
+  // An option, or all those that share their answer to the first question.
+  struct Option {
+    std::size_t variant;  // with which it begins
+    bool asks_more;
+  };
+
+  double longest_step_s() const override;
+  void replay_attacks();
   void describe_attack(Card& card) const;
-  std::vector<std::size_t> options() const;  // the variants with which they begin
+  void describe_choice(Card& card) const;
+  std::vector<Option> options() const;
   bool offers_attack() const;
   bool asks_class() const;
-  bool has_failed(std::size_t variant) const;
+  bool has_failed(const Option& option) const;
 
   const Host& host_;
   std::vector<std::string> tried_;       // the words of the options that have failed
   std::size_t highlighted_ = 0;          // index in options()
   std::optional<std::string> progress_;  // of the search, while it runs
   std::optional<lab::RuleVerdict> verdict_;
+  std::string first_answer_;                   // while the second question is asked
+  std::vector<classroom::AnswerRun> replays_;  // of the variants after the first
+  bool has_chosen_ = false;
+  bool is_replaying_ = false;
+  double unread_s_ = 0;  // of the present step
 };
 
 }  // namespace raftarium::viz

@@ -45,6 +45,7 @@ class StepPlayer : public Activity {
   virtual void watch_user() = 0;
 
   virtual classroom::StepEnd target() const = 0;
+  virtual double longest_step_s() const;
   virtual void arrive() = 0;
   virtual void show_step() = 0;
 

@@ -33,6 +33,20 @@ const LinkView* link_beside(const Stage& stage, Vec2 at) {
   return found;
 }
 
+// In the reader's turn a message is drawn as a whole arrow, all of which can be clicked.
+const MessageView* message_beside(const Stage& stage, Vec2 at) {
+  const MessageView* found = nullptr;
+  float nearest = reach_of(stage, 2 * kMessageRadius);
+  for (const MessageView& view : stage.frame.messages) {
+    const Route* route = route_of(stage, view.message.from, view.message.to);
+    if (route == nullptr) continue;
+    const Passing<Vec2> points = route->curve.points();
+    const float away = distance_to(at, Polyline(points.begin(), points.end()));
+    if (away < std::exchange(nearest, std::min(nearest, away))) found = &view;
+  }
+  return found;
+}
+
 void ask_about_link(Selection& selection, const LinkView& link, Vec2 at) {
   selection.menu.link = {link.from, link.to};
   selection.select_link(selection.menu.link);
@@ -106,6 +120,10 @@ void click(const Stage& stage, const Hovered& hovered, CommandSink& commands) {
   stage.kept.bar = {};
   if (hovered.member != SIZE_MAX) {
     selection.select(stage.frame.members[hovered.member].id);
+    selection.stage.offers_for = selection.subject();
+  } else if (const MessageView* message =
+                 selection.guide.moves ? message_beside(stage, vec(ImGui::GetIO().MousePos)) : nullptr) {
+    selection.select_message(message->id);
     selection.stage.offers_for = selection.subject();
   } else if (hovered.message != nullptr) {
     selection.select_message(next_under(stage, *hovered.message));

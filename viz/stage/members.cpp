@@ -84,7 +84,8 @@ void draw_members(const Stage& stage, const Hovered& hovered) {
     if (hovered.member == i || pointed)
       ui.list()->AddCircleFilled(im(at), around + 5, ink(theme.accent, pointed ? 0.3F : 0.12F));
     // The leader is selected until the user chooses something, and it needs no further emphasis.
-    if (stage.is_selected(member) || pointed) ui.list()->AddCircle(im(at), around, ink(theme.accent), 0, 2);
+    if (stage.is_selected(member) || pointed || stage.kept.bar.subject.member == member.id)
+      ui.list()->AddCircle(im(at), around, ink(theme.accent), 0, 2);
     const Faded faded(ui, pointed ? 1 : stage.strength_of(member));
     // A glow, because a ring would look like a timer that has run out.
     if (stage.decision != nullptr &&

@@ -183,6 +183,8 @@ Words label_of_arrived(const Stage& stage, const DecisionMark& mark) {
                               .confirms_read =
                                   mark.counted == Counted::Read && mark.tally.voters.any() &&
                                   raft::apparent_type(message) == raft::MessageType::MsgHeartbeatResp});
+  if (message.type == raft::MessageType::MsgApp && stage.asks_for(lab::StageDetail::Previous))
+    return "after index " + digits(message.index.value()) + ", term " + digits(message.log_term.value());
   const bool brings_commit =
       mark.gist.rule == raft::Rule::AppendCommit || mark.gist.rule == raft::Rule::HeartbeatCommit;
   if (brings_commit && mark.change &&

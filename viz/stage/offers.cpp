@@ -76,11 +76,28 @@ void add_member_offers(Stage& stage, const MemberView& member, bool is_opening) 
   add_disk_offers(stage, member, is_opening);
 }
 
+// In the reader's turn, the bar has only the moves.
+void add_moves(Stage& stage, raft::NodeId server, raft::NodeId to = raft::kNone) {
+  for (const lab::Move& move : *stage.selection.guide.moves) {
+    if (move.server == server && move.to == to)
+      stage.offers.push_back(
+          {Words("offer.") + sim::describe(move.action), move.kind().button, command_of(move)});
+    if (move.to == server && to == raft::kNone)
+      stage.offers.push_back(
+          {"offer.drop." + digits(move.server.value()), Words(move.label()), command_of(move)});
+  }
+  if (stage.offers.empty()) stage.offers.push_back({"offer.none", "No move here", std::nullopt, false});
+}
+
 // Returns where the thing is, or nullopt if it has gone.
 std::optional<Vec2> add_offers(Stage& stage, bool is_opening) {
   const Subject subject = stage.selection.subject();
   for (const MessageView& message : stage.frame.messages) {
     if (message.id != subject.message) continue;
+    if (stage.selection.guide.moves) {
+      add_moves(stage, message.message.from, message.message.to);
+      return message_at(stage, message);
+    }
     for (const Offer& offer : message_offers(message)) {
       const sim::Command::Kind kind = offer.command.kind;
       if (!offer.asks && (kind == sim::Command::Kind::Drop || kind == sim::Command::Kind::Delay))
@@ -90,7 +107,8 @@ std::optional<Vec2> add_offers(Stage& stage, bool is_opening) {
   }
   const MemberView* member = find_member(stage.frame, subject.member);
   if (member == nullptr) return std::nullopt;
-  add_member_offers(stage, *member, is_opening);
+  stage.selection.guide.moves ? add_moves(stage, member->id)
+                              : add_member_offers(stage, *member, is_opening);
   return stage.at[stage.index_of(member->id)];
 }
 
@@ -194,7 +212,7 @@ void lay_out_offers(Stage& stage) {
   }
   bar.subject = at ? view.offers_for : Subject{};
   if (bar.subject == Subject{}) return;
-  stage.offers.push_back({"offer.more", "More …", std::nullopt});
+  if (!stage.selection.guide.moves) stage.offers.push_back({"offer.more", "More …", std::nullopt});
   const OfferBar::View now{stage.area, stage.rows, view.zoom, view.pan};
   const bool follows = !is_opening && (bar.view != now || (bar.follows && !(*bar.follows == *at)));
   if (is_opening || follows) place_bar(stage, *at);

@@ -228,6 +228,7 @@ struct Stage {
   Passing<LostCell> lost{};
   Passing<CalloutPanel> callouts{};
   Passing<StageOffer> offers{};
+  std::optional<LabelPlacer::Handle> promise{};
 
   float scale() const { return small / type::kBody; }
   // Converts a position in the area to one on the screen, and back.
@@ -250,7 +251,8 @@ struct Stage {
   Rect cell_of(std::size_t member, raft::Index index) const;
   bool is_selected(const MemberView& member) const {
     const bool is_for_disk = selection.guide.is_answer() && selection.tab == Tab::Disk;  // a step's choice
-    return selection.chosen && selection.subject().member == member.id && !is_for_disk;
+    return selection.chosen && selection.subject().member == member.id && !is_for_disk &&
+           !selection.guide.moves;
   }
   // Whether a step of an answer asks for this detail.
   bool asks_for(lab::StageDetail detail) const { return viz::asks_for(selection.guide, decision, detail); }
@@ -306,6 +308,11 @@ void draw_membership(const Stage& stage, CommandSink& commands);
 void lay_out_offers(Stage& stage);
 void press_offers(Stage& stage, CommandSink& commands);
 void draw_offers(const Stage& stage);
+
+// ideas.cpp
+void lay_out_ideas(Stage& stage);
+void draw_majorities(const Stage& stage);
+void draw_promise(const Stage& stage);
 
 // regions.cpp
 void find_regions(const Stage& stage);  // fills kept.regions and kept.cuts

@@ -116,6 +116,7 @@ void add_heal_places(const Stage& stage, const Polyline& line, Vec2 size, std::s
 }
 
 void request_heal_button(Stage& stage, const Border& cut) {
+  if (stage.selection.guide.moves) return;  // a turn reconnects at the server
   const Polyline& line = cut.line;
   LabelRequest request{"heal", Priority::Button, {}, true, {"heal", mix(line.front(), line.back(), 0.5F)}};
   if (stage.ui.narrow()) add_heal_places(stage, line, {54 * stage.scale(), kTouchTarget}, 0, request);

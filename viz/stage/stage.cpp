@@ -18,6 +18,7 @@ Stage lay_out_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   lay_out_pointers(stage);
   lay_out_callouts(stage);
   lay_out_corner_labels(stage);
+  lay_out_ideas(stage);
   lay_out_offers(stage);
   stage.placer.place();
   std::vector<std::string_view>& dropped = ui.kept<DroppedLabels>().names;
@@ -49,6 +50,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   fill(ui.list(), area, ink(ui.theme().ground));
   draw_regions(stage);  // under the buttons, which are drawn with their input
   if (stage.rows) draw_rows(stage);
+  draw_majorities(stage);
   draw_switcher(stage);
   draw_disks_button(stage);
   if (frame.read_only) ui.region("stage", area);
@@ -66,6 +68,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_callouts(stage);
   draw_labels(stage);
   draw_client(stage, input.client);
+  draw_promise(stage);
   draw_offers(stage);
   mark_stage_lists(stage, input.lists);
   draw_input(stage, input);

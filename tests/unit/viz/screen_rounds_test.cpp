@@ -5,20 +5,67 @@
 #include <string>
 
 #include "asker.h"
+#include "base/text.h"
 #include "classroom/answer_run.h"
 #include "classroom/answers.h"
+#include "classroom/course.h"
 #include "hunt/whatif/whatif.h"
 #include "json/given_file.h"
+#include "lab/scenario/action.h"
 #include "support/seeds.h"
 
 namespace raftarium::viz {
 namespace {
 
-// Presses the main button until the round asks for a choice, or is solved.
+// Presses the main button, or "Show me", until the round asks for a choice, or is solved.
 void play_to_choice(Asker& student) {
-  for (int presses = 0; presses < 40 && student.card().choices.empty() && !student.card().finishes;
+  for (int presses = 0; presses < 60 && student.card().choices.empty() && !student.card().finishes;
        ++presses)
-    student.push("card.next");
+    student.push(student.card().turn ? "card.show" : "card.next");
+}
+
+// Lets the consequences of a move play, and returns their captions.
+std::vector<std::string> watch_consequences(Asker& student) {
+  std::vector<std::string> captions;
+  for (int frames = 0; student.card().turn && student.card().turn->show == "Skip"; ++frames) {
+    REQUIRE(frames < 400);
+    if (captions.empty() || captions.back() != student.card().verdict)
+      captions.push_back(student.card().verdict);
+    student.draw(1, 0.25);
+  }
+  student.draw(2);
+  return captions;
+}
+
+// At the stage, as with a mouse or a finger.
+void make_move(Asker& student, const lab::Move& move) {
+  if (move.to == raft::kNone) {
+    student.click(base::text("member.", move.server.value()));
+  } else {
+    student.click_at(mix(student.region(base::text("member.", move.server.value())).center(),
+                         student.region(base::text("member.", move.to.value())).center(), 0.6F));
+  }
+  student.click(std::string("offer.") + sim::describe(move.action));
+}
+
+// The button of the option with these words, or of the answer to the first question that leads to it.
+std::string button_of(Asker& student, const lab::AnswerVariant& option) {
+  const std::vector<Card::Choice>& choices = student.card().choices;
+  for (std::size_t i = 0; i < choices.size(); ++i) {
+    const std::string& says = choices[i].says;
+    if (says == option.name || says == option.first_answer || says == option.second_answer)
+      return "card.choice." + std::to_string(i);
+  }
+  return {};
+}
+
+void choose(Asker& student, const lab::AnswerVariant& option) {
+  if (button_of(student, option).empty()) student.push("card.back");  // to the first question
+  const bool asks_more =
+      std::any_of(student.card().choices.begin(), student.card().choices.end(),
+                  [&](const Card::Choice& one) { return one.says == option.first_answer; });
+  if (asks_more) student.push(button_of(student, option));
+  student.push(button_of(student, option));
 }
 
 Host host_with_storage(std::map<std::string, std::string>& stored) {
@@ -46,15 +93,14 @@ TEST_SUITE("Invent Raft on the screen") {
         const std::vector<Card::Choice> options = student.card().choices;
         REQUIRE(options.size() >= 2);
         EXPECT_FALSE(student.has("card.next"));
-        std::string right_button;
-        for (std::size_t i = 0; i < options.size(); ++i) {
-          const std::string button = "card.choice." + std::to_string(i);
-          if (options[i].says == right.name) right_button = button;
-          if (options[i].says == right.name) continue;
-          student.push(button);
+        for (const lab::AnswerVariant& option : round.run->variants) {
+          if (option.verdict.empty() || option.is_sequel || &option == &right) continue;
+          choose(student, option);
           if (size.x > 390) EXPECT(student.words_in("protocol.open").starts_with("Trying: "));
           play_to_choice(student);
-          EXPECT((student.card().harms && student.card().choices.at(i).note.starts_with("You tried this")));
+          const Card::Choice& tried =
+              student.card().choices.at(std::stoul(button_of(student, option).substr(12)));
+          EXPECT((student.card().harms && tried.note.starts_with("You tried this")));
           student.proofread();
         }
         // Even with all notes, no option is out of sight.
@@ -62,9 +108,10 @@ TEST_SUITE("Invent Raft on the screen") {
         EXPECT(last.bottom() <= student.region("panel.card").bottom());
         EXPECT(student.region("stage").h == stage.h);
         EXPECT_FALSE(student.app().workbench().chrome().is_done("answer:" + round.id));
-        student.push(right_button);
+        choose(student, right);
         play_to_choice(student);
         EXPECT(student.card().verdict == right.verdict);
+        EXPECT(student.words_in("card.finding") == "Solved\n");
         EXPECT(student.app().workbench().chrome().is_done("answer:" + round.id));
         student.proofread();
         if (student.has("round.protocol")) student.click("round.protocol");
@@ -72,6 +119,92 @@ TEST_SUITE("Invent Raft on the screen") {
           EXPECT(student.element(Listed::Role::Button, line.says) != nullptr);
       }
     }
+  }
+
+  TEST_CASE("the reader breaks each round at the stage, and the repair meets the same moves") {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+      Asker student("?answer=roles", size);
+      for (const lab::Answer& round : classroom::invent_raft().answers) {
+        if (!round.run || !round.run->puzzle) continue;
+        INFO(round.id, " at ", size.x);
+        const lab::Puzzle& puzzle = *round.run->puzzle;
+        student.go("?answer=" + round.id + "&moves=");
+        const std::int64_t position_us = student.frame().time_us;
+        student.draw(8, 0.25);
+        EXPECT(student.frame().time_us == position_us);
+        for (const lab::Move& move : puzzle.solution) {
+          EXPECT((student.has("card.back") && student.has("card.hint") && student.has("card.show")));
+          student.proofread();
+          make_move(student, move);
+          EXPECT_FALSE(watch_consequences(student).empty());
+        }
+        EXPECT(student.card().title == "You broke it. " + puzzle.goal.says);
+        EXPECT(student.has("promise.broken") == (puzzle.promise != 0));
+        EXPECT(student.region(base::text("card.choice.", student.card().choices.size() - 1)).bottom() <=
+               student.region("panel.card").bottom());
+        student.proofread();
+        choose(student, *round.run->right_option());
+        student.watch_step();
+        EXPECT(student.card().title == puzzle.stopped.front().says);
+        play_to_choice(student);
+        EXPECT(student.has("card.finding"));
+      }
+      student.go("?answer=invent-done");
+      EXPECT(student.words_in("record.attacks").find("10 of 10") != std::string::npos);
+      EXPECT(student.words_in("record.repairs").find("10 of 10") != std::string::npos);
+    }
+  }
+
+  TEST_CASE("a line that fails says why, Undo takes a move back, and other actions change nothing") {
+    Asker student("?answer=invent-better-log&moves=");
+    const std::uint64_t position = student.frame().digest;
+    student.app().act(*lab::parse_action(R"({"do": "crash", "node": "S3"})", 3));
+    student.draw(2);
+    EXPECT(student.app().notice().starts_with("That is no move in this turn."));
+    EXPECT(student.frame().digest == position);
+    // As with a keyboard or a screen reader.
+    for (const char* move : {"Reconnect S1", "Time out S3"}) {
+      student.use("Choose move");
+      student.use(move);
+      watch_consequences(student);
+    }
+    EXPECT(student.card().verdict ==
+           "That did not work. S3 has won, and it has x = 9. Undo, and try again.");
+    EXPECT(student.app().workbench().activity().position_in_link() == "&moves=heal.S1-timeout.S3");
+    student.push("card.hint");
+    EXPECT(student.card().verdict.starts_with("Hint: Which server lacks x = 9?"));
+    student.push("card.back");
+    EXPECT(student.card().turn->made.size() == 1);
+    student.push("card.back");
+    EXPECT(student.frame().digest == position);
+    student.push("card.show");
+    watch_consequences(student);
+    EXPECT(student.card().title.starts_with("S3 voted for S1"));
+    EXPECT_FALSE(student.app().workbench().chrome().is_done("attack:invent-better-log"));
+    student.go("?answer=invent-better-log&moves=crash.S3");
+    EXPECT(student.app().notice().starts_with("move 1: expected one of Time out S3, Reconnect S1"));
+  }
+
+  TEST_CASE("a rule is switched off as a challenge, whose link hides the attack") {
+    std::string link;
+    Host host;
+    host.share = [&](const std::string& text) { link = text; };
+    Asker student("?answer=invent-attack", {1280, 800}, host);
+    student.push("protocol.up-to-date");
+    student.push("protocol.break");
+    EXPECT(student.words_in("protocol.open").starts_with("Switched off: Refuse a candidate"));
+    EXPECT(student.has("protocol.persist"));
+    EXPECT_FALSE(student.has("protocol.up-to-date"));
+    student.use("Let the search try");
+    watch_consequences(student);
+    EXPECT(student.card().verdict.starts_with("The search tried "));
+    student.push("card.next");
+    EXPECT(link == "?answer=invent-better-log&challenge=heal.S1-timeout.S1");
+    student.go(link);
+    EXPECT(student.card().turn->made.empty());
+    student.use("Show me");
+    watch_consequences(student);
+    EXPECT(student.card().verdict.starts_with("The attack: Reconnect S1, Time out S1."));
   }
 
   TEST_CASE("the stage says nothing of terms and votes before they are invented") {
@@ -154,6 +287,14 @@ The paper.
     host.search = [&](const std::string& asked) { request = asked; };
     Asker student("?answer=invent-attack&step=3", {1280, 800}, host);
     student.click("card.next");
+    std::size_t failed = 0;
+    for (int frames = 0; student.card().button == "Skip"; ++frames) {
+      REQUIRE(frames < 400);
+      const bool has_failed = student.card().is_good;
+      student.draw(1, 0.25);
+      failed += student.card().is_good && !has_failed ? 1U : 0U;
+    }
+    EXPECT(failed == 10);
     EXPECT(student.card().busy);
     REQUIRE(request.starts_with(lab::kVerdictRequest));
     const auto asked = lab::parse_scenario("request", request.substr(lab::kVerdictRequest.size()));
@@ -164,7 +305,7 @@ The paper.
     EXPECT(student.card().title.ends_with("not a proof."));
     student.proofread();
     student.click("card.next");
-    EXPECT(student.view("answer") == "figure-2");
+    EXPECT(student.view("answer") == "invent-done");
   }
 
   TEST_CASE("a line of Figure 2 opens its code") {

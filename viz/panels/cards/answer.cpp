@@ -5,10 +5,11 @@
 #include <memory>
 #include <utility>
 
+#include "classroom/course.h"
 #include "viz/actions/answer_card.h"
 #include "viz/drawing/column.h"
 #include "viz/drawing/prose.h"
-#include "viz/panels/panels.h"
+#include "viz/panels/cards/card_parts.h"
 #include "viz/panels/settings/settings_parts.h"
 
 namespace raftarium::viz {
@@ -165,7 +166,8 @@ struct AnswerPanel {
     if (link.empty()) return;
     const lab::LinkParts parts{std::string(link.substr(1)), {}};
     if (parts.has("code")) return room.commands.steer(cmd::OpenLaboratory{true, parts.value("code")});
-    if (parts.has("answer")) room.commands.steer(cmd::OpenAnswer{parts.value("answer")});
+    if (parts.has("answer"))
+      room.commands.steer(cmd::OpenAnswer{parts.value("answer"), parts.has("challenge")});
     if (parts.has("scenario")) room.commands.steer(cmd::OpenScenario{parts.value("scenario")});
     if (parts.has("exercise")) room.commands.steer(cmd::OpenExercise{parts.value("exercise"), false});
   }
@@ -282,6 +284,8 @@ void draw_answer(const DockRoom& room) {
     panel.control();
     panel.steps();
   }
+  if (panel.card.is_built_in() && &answer == classroom::ending_of(*panel.card.chapter))
+    lay_out_record(*panel.card.chapter, room.chrome, column);
   panel.text(prose);
   panel.neighbours();
 }

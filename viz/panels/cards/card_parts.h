@@ -25,6 +25,12 @@ void lay_out_turn(const Card& card, CommandSink* commands, Column& column);
 // The verdict in a box, with its heading and its rule.
 void lay_out_finding(const Card& card, Column& column);
 
+// turn.cpp. REQUIRES for these two: the card has a turn.
+void lay_out_moves(const DockRoom& room, Column& column);
+void draw_turn_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row);
+// What the reader has achieved in the chapter's turns.
+void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& column);
+
 // Whether the button that opens the experiment is the blue one.
 bool measures_first(const Card& card);
 // Cuts Back, the main button and the hint's off the left end of `row`. `is_bar`: the row is under the stage of a wide

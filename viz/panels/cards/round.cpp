@@ -97,10 +97,37 @@ void draw_round_card(const DockRoom& room) {
   const float title = !is_on_projector(room)                      ? size + (ui.narrow() ? 1.0F : 2.0F)
                       : card.verdict.empty() && card.text.empty() ? type::kTitle + 3
                                                                   : type::kLarge;
-  column.paragraph(ui.semibold(title, tone), card.title, "card.text");
-  if (!card.verdict.empty()) column.paragraph(ui.regular(size, theme.text), card.verdict, "card.verdict");
+  const auto add_finding = [&] {
+    if (card.finding.empty()) return;
+    column.row(size + 10, [&](const Rect& row) {
+      draw_tick(ui.list(), {row.x + 8, row.center().y - 2}, ink(theme.good));
+      draw_text(ui.list(), ui.semibold(size, theme.good), {row.x + 24, row.center().y - 2}, card.finding);
+      ui.region("card.finding", row);
+      ui.read(card.finding);
+    });
+  };
+  if (card.finishes) add_finding();
+  column.paragraph(ui.semibold(card.turn && !ui.narrow() ? type::kTitle : title, tone), card.title,
+                   "card.text");
+  if (!card.finishes) add_finding();
+  if (!card.verdict.empty())
+    column.paragraph(ui.regular(size, card.turn && card.turn->has_failed ? theme.warning : theme.text),
+                     card.verdict, "card.verdict");
+  if (const Guidance& guide = room.selection.guide; !guide.promise.empty()) {
+    const char* region = guide.is_promise_broken ? "promise.broken" : "promise";
+    const Words told = Words("You told a client: ") + guide.promise + ".";
+    // A phone's stage may have no room for it.
+    ui.find_region(region) != nullptr
+        ? ui.read(told)
+        : column.paragraph(ui.medium(type::kBody, guide.is_promise_broken ? theme.bad : theme.muted), told,
+                           region);
+  }
+  if (card.turn) {
+    column.gap(6);
+    lay_out_moves(room, column);
+  }
   // A phone does not show the sheet.
-  if (card.is_good && ui.narrow()) {
+  if (card.is_good && card.finishes && ui.narrow()) {
     for (const lab::ProtocolLine& added : room.selection.answer->variant().adds)
       column.paragraph(ui.semibold(size, theme.good), "New rule: " + added.says, "card.rule");
   }
@@ -125,6 +152,15 @@ void draw_round_buttons(const DockRoom& room) {
   fill(ui.list(), area, ink(ui.theme().panel));
   ui.region("panel.steps", area);
   Rect row = area.inset(ui.narrow() ? 8 : 24, ui.narrow() ? 6 : 9);
+  const AnswerCard& round = *selection.answer;
+  const bool is_start =
+      !chrome.card->text.empty() && round.is_built_in() && round.answer == round.chapter->answers.data();
+  if (const char* essay = ui.narrow() ? "As a page" : "Read the story as one page";
+      is_start && chrome.can_open_chapter &&
+      ui.button(row.cut_right(ui.button_width(essay)),
+                {"round.essay", essay, "", "", Icon::None, Button::Style::Ghost}))
+    commands.steer(cmd::ReadChapter{});
+  if (!ui.narrow() && chrome.card->turn) return draw_turn_buttons(*chrome.card, commands, ui, row);
   if (!ui.narrow()) return draw_card_buttons(*chrome.card, commands, ui, row, true);
   const char* label = selection.dock.high ? "Back to the round" : "Protocol";
   if (selection.answer->has_protocol() &&
@@ -133,7 +169,8 @@ void draw_round_buttons(const DockRoom& room) {
     selection.dock.high = !selection.dock.high;
   Card brief = *chrome.card;
   if (!brief.button.empty()) brief.hint.clear();
-  if (row.w > 0) draw_card_buttons(brief, commands, ui, row);
+  if (row.w > 0)
+    brief.turn ? draw_turn_buttons(brief, commands, ui, row) : draw_card_buttons(brief, commands, ui, row);
 }
 
 // The place of the rule that the reader is looking for, or is trying.
@@ -148,9 +185,10 @@ void draw_open_line(Column& column, std::string_view words) {
   });
 }
 
-// Returns true if the reader wants to play that round again.
-bool draw_reason(Column& column, const lab::Chapter& chapter, const lab::ProtocolLine& rule) {
+void draw_reason(const DockRoom& room, Column& column, const lab::ProtocolLine& rule) {
   Ui& ui = column.ui;
+  const AnswerCard& card = *room.selection.answer;
+  const lab::Chapter& chapter = *card.chapter;
   const lab::Answer& round = *std::find_if(chapter.answers.begin(), chapter.answers.end(),
                                            [&](const lab::Answer& one) { return one.id == rule.round; });
   const lab::AnswerVariant* repair = round.run->right_option();
@@ -158,21 +196,25 @@ bool draw_reason(Column& column, const lab::Chapter& chapter, const lab::Protoco
   if (repair == nullptr || std::none_of(repair->adds.begin(), repair->adds.end(), is_rule)) {
     column.paragraph(ui.regular(type::kBody, ui.theme().muted), "You began with this rule.",
                      "protocol.reason");
-    return false;
+    return;
   }
   const std::string& failure = round.run->variants.front().steps.back().says;
   column.paragraph(ui.regular(type::kBody, ui.theme().muted), "Added after this failure: " + failure,
                    "protocol.reason");
-  const bool is_clicked = column.link("protocol.again", "Play that round again", "", Align::Left);
+  if (column.link("protocol.again", "Play that round again", "", Align::Left))
+    room.commands.steer(cmd::OpenAnswer{round.id});
   column.gap(column.target);
-  return is_clicked;
+  if (!round.run->puzzle || (card.spec().attack.empty() && !card.position.is_challenge)) return;
+  if (column.link("protocol.break", "Switch it off, and break the protocol", "", Align::Left))
+    room.commands.steer(cmd::OpenAnswer{round.id, true});
+  column.gap(column.target);
 }
 
 void draw_protocol(const DockRoom& room) {
   Ui& ui = room.ui;
   const Theme& theme = ui.theme();
   const AnswerCard& card = *room.selection.answer;
-  const lab::AnswerRunSpec& run = *card.answer->run;
+  const lab::AnswerRunSpec& run = card.spec();
   const bool has_grown = card.is_solved && run.has_choice && room.chrome.card->finishes;
   const lab::Protocol lines = has_grown ? lab::with_lines(run.protocol, card.variant().adds) : run.protocol;
   fill(ui.list(), room.area, ink(theme.panel));
@@ -185,9 +227,11 @@ void draw_protocol(const DockRoom& room) {
   const bool is_brief = is_on_projector(room);  // only the new lines
   if (is_brief) {
     head.paragraph(ui.regular(type::kBody, theme.muted), "New in this round", "protocol.tip");
+  } else if (card.position.is_challenge) {
+    draw_open_line(head, "Switched off: " + run.right_option()->adds.front().says);
   } else if (!room.chrome.card->choices.empty()) {
     draw_open_line(head, "A rule is missing");
-  } else if (card.position.variant != run.usual && !has_grown) {
+  } else if (run.has_choice && card.position.variant != run.usual && !has_grown) {
     draw_open_line(head, "Trying: " + card.variant().name);
   } else if (!lines.empty() && lines.front().round != card.answer->id) {
     head.paragraph(ui.regular(type::kSmall, theme.muted), "Choose a rule to see why you needed it.",
@@ -213,10 +257,11 @@ void draw_protocol(const DockRoom& room) {
     }
     before = &one;
     const Pen pen = is_new ? ui.semibold(size, theme.good) : ui.regular(size, theme.text);
-    if (column.entry(Words("protocol.") + one.id, pen, one.says).clicked)
-      explained = explained == one.id ? "" : one.id;
-    if (explained == one.id && one.round != card.answer->id && draw_reason(column, *card.chapter, one))
-      room.commands.steer(cmd::OpenAnswer{one.round});
+    const bool is_clicked = column.entry(Words("protocol.") + one.id, pen, one.says).clicked;
+    if (is_clicked) explained = explained == one.id ? "" : one.id;
+    if (explained == one.id && one.round != card.answer->id) draw_reason(room, column, one);
+    if (is_clicked && column.y > room.area.bottom())
+      ImGui::SetScrollY(ImGui::GetScrollY() + column.y - room.area.bottom());
     if (is_new && column.y > room.area.bottom() &&
         std::exchange(revealed, room.chrome.card->id) != room.chrome.card->id)
       ImGui::SetScrollY(ImGui::GetScrollY() + column.y - room.area.center().y);
@@ -231,7 +276,9 @@ void draw_round(const DockRoom& room, const Layout& layout) {
   };
   room.ui.begin_area(Area::Card);
   room.ui.begin_drawing();
-  room.ui.set_first_stop(room.chrome.card->choices.empty() ? "card.next" : "card.choice.0");
+  room.ui.set_first_stop(room.chrome.card->turn              ? "card.move"
+                         : room.chrome.card->choices.empty() ? "card.next"
+                                                             : "card.choice.0");
   if (!layout.card.empty()) draw_round_card(room);
   if (!layout.step_bar.empty()) draw_round_buttons(in(layout.step_bar));
   if (!layout.answer.empty()) draw_protocol(in(layout.answer));
