@@ -12,17 +12,18 @@ import { escaped } from './html.mjs';
  * @typedef {{ kind: 'play' | 'choose' | 'finish', label: string, cue: string, to?: Stop }} Move
  * @typedef {{ says: string, query: string, link: string, next: Move, back?: Stop, svg?: string }} Step
  * @typedef {{ name: string, shared: number, harms: boolean, is_sequel: boolean, verdict: string, scenario: string,
- *   width: number, height: number, opening?: Step, steps: Step[], replay: Stop, choices: Stop[][] }} Variant
- *   `choices` is indexed by the number of steps seen, and then by the chosen variant
- * @typedef {{ control: string, has_slider: boolean, has_choice: boolean, usual: number, start: Stop,
+ *   width: number, height: number, opening?: Step, steps: Step[], replay: Stop, choices: Stop[][], first?: string,
+ *   second?: string }} Variant `choices` is indexed by the number of steps seen, and then by the chosen variant.
+ *   `first` and `second` answer the two questions of a choice
+ * @typedef {{ control: string, second?: string, has_slider: boolean, has_choice: boolean, usual: number, start: Stop,
  *   variants: Variant[] }} Run
  */
 /**
  * @typedef {{ list: string, continues: boolean, quoted: boolean,
  *   phrases: { text: string, tag: string, url: string }[] }} Paragraph
  * @typedef {{ id: string, role: string, says: string, round: string }} ProtocolLine
- * @typedef {{ place: string, right?: string, before: ProtocolLine[], added: ProtocolLine[],
- *   after: ProtocolLine[] }} Round `right` is the name of the right option
+ * @typedef {{ place: string, right?: string, task?: string, before: ProtocolLine[], added: ProtocolLine[],
+ *   after: ProtocolLine[] }} Round `right` is the name of the right option, and `task` that of the reader's turn
  * @typedef {{ id: string, former_ids: string[], former_chapter: string, question: string, lead: string,
  *   text: Paragraph[], source: string, rule: string, code: string, related: string[], run?: Run,
  *   round?: Round }} Answer

@@ -39,7 +39,9 @@ export function figure2Page(course) {
     title: `${title}: Figure 2`,
     description: answer.lead,
     kind: 'one-page',
-    body: `<h1>${title}</h1>
+    body: `<p class="origin">Raftarium
+<a class="address" href="${figure2Id}.html"><span>answers/${figure2Id}.html</span></a></p>
+<h1>${title}</h1>
 <p class="summary">${escaped(answer.lead)}</p>
 <p class="tip">Beside each line, "why?" leads to the failure in
 <a href="${course.story.name}.html">${escaped(course.story.title)}</a> that demands it, and "code" to its code.</p>

@@ -157,6 +157,8 @@ void write_variant(JsonWriter& json, const lab::Answer& answer, std::size_t numb
   viz::Camera camera = camera_for({&spec, number, run});
   json.open('{').field("name", variant.name).field("shared", variant.shared).field("harms", variant.harms);
   json.field("is_sequel", variant.is_sequel).field("verdict", variant.verdict);
+  if (!variant.first_answer.empty())
+    json.field("first", variant.first_answer).field("second", variant.second_answer);
   write_stop(json.key("replay"), classroom::first_stop(spec, number));
   write_choices(json, spec, number);
   if (spec.is_round() && number == spec.usual) write_opening(json, spec, run);
@@ -178,6 +180,7 @@ void write_round(JsonWriter& json, const lab::AnswerRunSpec& spec, const std::st
   const lab::Protocol added = lab::with_lines({}, right ? right->adds : lab::Protocol());
   json.key("round").open('{').field("place", place);
   if (right) json.field("right", right->name);
+  if (spec.puzzle) json.field("task", spec.puzzle->task);
   write_protocol(json, "before", spec.protocol);
   write_protocol(json, "added", added);
   write_protocol(json, "after", lab::with_lines(spec.protocol, added));
@@ -215,6 +218,7 @@ void write_answer(JsonWriter& json, const lab::Chapter& chapter, const lab::Answ
     const lab::AnswerRunSpec& spec = *answer.run;
     if (spec.is_round()) write_round(json, spec, classroom::place_of_round(chapter, answer));
     json.key("run").open('{').field("control", spec.control).field("has_slider", spec.has_slider);
+    if (!spec.second_question.empty()) json.field("second", spec.second_question);
     json.field("has_choice", spec.has_choice).field("usual", spec.usual).key("start");
     spec.is_round() ? write_opening_stop(json, spec) : write_stop(json, {spec.usual, 0});
     json.key("variants").open('[');
@@ -239,6 +243,18 @@ void write_chapter(JsonWriter& json, const lab::Chapter& chapter) {
   json.close(']').close('}');
 }
 
+// A page is read from top to bottom, so Figure 2 follows the ending, which offers it.
+std::vector<classroom::CourseItem> items_of_story() {
+  constexpr auto kAnswer = classroom::CourseItem::Kind::Answer;
+  const lab::Chapter& story = classroom::invent_raft();
+  std::vector<classroom::CourseItem> items;
+  for (const lab::Answer& answer : story.answers) {
+    items.push_back({kAnswer, answer.id});
+    if (&answer == classroom::ending_of(story)) items.push_back({kAnswer, "figure-2"});
+  }
+  return items;
+}
+
 std::string course_as_json(const std::string& worksheet_file) {
   const auto markdown = json::read_given_file(worksheet_file);
   const auto worksheet = markdown ? lab::parse_chapter(worksheet_file, *markdown) : markdown.error();
@@ -249,7 +265,7 @@ std::string course_as_json(const std::string& worksheet_file) {
   json.close(']').key("worksheet");
   write_chapter(json, *worksheet);
   write_chapter(json.key("story"), classroom::invent_raft());
-  write_items(json, "first_path", classroom::first_path());
+  write_items(json, "first_path", items_of_story());
   return json.close('}').take();
 }
 

@@ -28,6 +28,10 @@ function sheet(kind, lines, added = []) {
 <dl>\n${roles.join('\n')}\n</dl></aside>`;
 }
 
+// An answer to the second question of a choice makes sense only after that question.
+/** @type {(run: import('./course.mjs').Run, option: import('./course.mjs').Variant) => string} */
+const wordsOf = (run, { name, first, second }) => escaped(first ? `${first}. ${run.second} ${second}` : name);
+
 // The failure, the question, and each option with the right one last. The pictures load lazily, so a reader who plays
 // the rounds never downloads them.
 /** @param {Answer} answer */
@@ -39,8 +43,9 @@ function essay({ id, run, round }) {
   return [`<div class="steps">${pictures(run.usual)}`,
     run.has_choice && `<h3 class="question">${escaped(run.control)}</h3>`,
     ...options.map((option) => {
-      const { name, verdict, shared } = run.variants[option[0]];
-      return `<div class="option ${isRight(option) ? 'right' : 'wrong'}"><h4>${escaped(name)}</h4>
+      const variant = run.variants[option[0]];
+      const { verdict, shared } = variant;
+      return `<div class="option ${isRight(option) ? 'right' : 'wrong'}"><h4>${wordsOf(run, variant)}</h4>
 ${shared ? `<p class="note">The run is the same up to step ${shared}.</p>` : ''}
 ${option.map(pictures).join('\n<p class="note">Another run with the same rule:</p>\n')}
 <p class="verdict">${isRight(option) ? '' : 'This fails: '}${escaped(verdict)}</p></div>`;
@@ -60,7 +65,7 @@ function roundParts(course, answer, next) {
   const onward = next && `<a href="#${next.id}"${right ? ' class="next"' : ''}>` +
     `${next.run?.has_choice ? 'Next round' : 'Continue'}</a>`;
   const ending = right ? [
-    `<p class="solution" tabindex="-1"><b>${escaped(right.name)}.</b> ${escaped(right.verdict)}</p>`,
+    `<p class="solution" tabindex="-1"><b>${wordsOf(run, right)}.</b> ${escaped(right.verdict)}</p>`,
     sheet('before', round.before), sheet('after', round.after, round.added),
     onward && `<p class="ways onward">${onward}</p>`,
   ] : [
@@ -68,7 +73,9 @@ function roundParts(course, answer, next) {
       'Attack my protocol in the laboratory</a></p>',
     sheet('after', round.after),
   ];
-  return [figureOf(run, essay(answer)), ...ending,
+  const turn = round.task &&
+    `<p class="ways"><a class="turn" href="${laboratory}&#38;moves=">Your turn: ${escaped(round.task)}</a></p>`;
+  return [turn, figureOf(run, essay(answer)), ...ending,
     `<p class="source"><span>Sources: ${escaped(source)}</span>
 <a class="laboratory" href="${laboratory}">Open in the laboratory</a></p>`,
     related.length > 0 &&

@@ -7,19 +7,32 @@ import { make, setText } from './elements.mjs';
  * @param {() => void} onSolved
  */
 export function addChoice(player, onSolved) {
-  const { control, usual, variants } = player.run;
+  const { control, second: secondQuestion, usual, variants } = player.run;
   /** @type {HTMLElement} */
   const next = player.element.querySelector('button.next');
   const options = [...variants.entries()].filter(([number, { is_sequel: isSequel }]) => number !== usual && !isSequel)
-    .map(([number, { name, verdict }]) => {
+    .map(([number, { name, verdict, first = '', second = name }]) => {
       const note = make('small', {});
-      const button = make('button', { onclick: () => player.choose(number) }, make('span', {}, name), note);
-      return { name, verdict, note, button };
+      const button = make('button', { onclick: () => player.choose(number) }, make('span', {}, second), note);
+      return { name, verdict, first, note, button };
     });
-  const question = make('div', { className: 'choice', tabIndex: -1 }, make('p', {}, control),
-    ...options.map(({ button }) => button));
+  const question = make('div', { className: 'choice', tabIndex: -1 });
   question.setAttribute('role', 'group');
-  question.setAttribute('aria-label', control);
+  // Options that share their first answer have one button, which leads to the second question.
+  const ask = (/** @type {string} */ answered) => {
+    const buttons = options.flatMap(({ first, button }, at) => {
+      if (first === answered) return button;
+      if (answered || options.findIndex((other) => other.first === first) < at) return [];
+      const onclick = () => {
+        ask(first);
+        question.focus({ preventScroll: true });
+      };
+      return make('button', { onclick }, make('span', {}, first));
+    });
+    const words = answered ? secondQuestion : control;
+    question.setAttribute('aria-label', words);
+    question.replaceChildren(make('p', {}, words), ...buttons);
+  };
   const trying = make('p', { className: 'trying' });
   const verdict = make('p', { className: 'verdict', tabIndex: -1 });
   player.element.querySelector('.sentence').after(trying, question, verdict);
@@ -36,6 +49,7 @@ export function addChoice(player, onSolved) {
     const option = options.find(({ name }) => name === player.variant.name);
     const hadFocus = [next, question, verdict].some((part) => part.contains(document.activeElement));
     setText(trying, option && awaits !== 'choose' ? `Your choice: ${option.name}` : '');
+    ask(option?.first ?? '');
     question.hidden = awaits !== 'choose';
     verdict.hidden = awaits !== 'finish';
     if (option && awaits === 'choose') {
