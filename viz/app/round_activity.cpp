@@ -122,9 +122,9 @@ void RoundActivity::replay_attacks() {
     if (!scenario) continue;
     replays_.push_back({std::move(*scenario), defence.variant.from_us, {{defence.end_us}}});
     defence.variant.harms = !defence.holds;
-    defence.variant.steps = {
-        {.says = base::text("Attack ", replays_.size(), ": ", lab::labels_of(moves), '.'),
-         .shows_decision = false}};
+    defence.variant.steps = {{.says = base::text("The attack of round ", replays_.size(),
+                                                 " again: ", lab::labels_of(moves), '.'),
+                              .shows_decision = false}};
     own->variants.push_back(std::move(defence.variant));
   }
   if (replays_.empty()) return show_step();

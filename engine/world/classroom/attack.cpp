@@ -44,7 +44,7 @@ class Board {
       const auto made = std::count_if(moves_.begin(), moves_.end(),
                                       [&](const lab::Move& one) { return one.action == kind.action; });
       const auto allows = [&](const lab::Allowance& one) {
-        return one.kind == kind.action && made < one.times;
+        return one.kind == kind.action && std::cmp_less(made, one.times);
       };
       if (std::none_of(puzzle_->allowed.begin(), puzzle_->allowed.end(), allows)) continue;
       for (const raft::NodeId id : world().members()) {
@@ -227,7 +227,10 @@ base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& mo
   std::vector<lab::AnswerStep>& steps = attack.variant.steps;
   const auto add_step = [&](sim::TimeUs time_us, std::string says, std::vector<lab::StepPoint> points) {
     attack.run.ends.push_back({time_us});
-    steps.push_back({.says = std::move(says), .points = std::move(points), .shows_decision = false});
+    steps.push_back({.says = std::move(says),
+                     .points = std::move(points),
+                     .shows_decision = false,
+                     .details = puzzle.setup.steps.back().details});
   };
   for (const lab::Move& move : moves) {
     const lab::Moves possible = board.possible_moves();

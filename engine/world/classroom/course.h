@@ -37,8 +37,8 @@ std::string place_of_round(const lab::Chapter& chapter, const lab::Answer& answe
 
 // The answer after the attack on the protocol. Null if there is none.
 const lab::Answer* ending_of(const lab::Chapter& chapter);
-// Stored like CourseItem::key(): the reader has found a round's attack without "Show me", or has chosen the right option
-// first.
+// Stored like CourseItem::key(): the reader has found a round's attack without "Show me", or has chosen the right
+// option first.
 std::string key_of_own_attack(const lab::Answer& round);
 std::string key_of_first_try(const lab::Answer& round);
 

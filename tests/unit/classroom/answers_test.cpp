@@ -9,6 +9,7 @@
 #include "base/strings.h"
 #include "base/text.h"
 #include "classroom/answer_check.h"
+#include "classroom/attack.h"
 #include "classroom/course.h"
 #include "classroom/exercise.h"
 #include "classroom/handbook.h"
@@ -136,6 +137,9 @@ TEST_SUITE("answers") {
   TEST_CASE("a link in an answer leads to another answer, a scenario or the web") {
     std::set<std::string> targets;
     for (const lab::Answer* answer : all_answers()) targets.insert("?answer=" + answer->id);
+    for (const lab::Answer& round : invent_raft().answers) {
+      if (as_challenge(invent_raft(), round)) targets.insert("?answer=" + round.id + "&challenge");
+    }
     for (const embedded::File& file : embedded::scenarios::files())
       targets.insert("?scenario=" + std::string(file.name.substr(0, file.name.find('.'))));
     for (const Exercise& exercise : exercises()) targets.insert("?exercise=" + exercise.name);

@@ -174,7 +174,7 @@ TEST_SUITE("answers on the screen") {
     Host host;
     host.kept = [](const std::string&) { return std::string(); };
     Asker student("?answer=invent-attack&step=3", {390, 844}, host);
-    for (const char* next : {"figure-2", "invent-done", "invent-pre-vote"}) {
+    for (const char* next : {"invent-done", "invent-pre-vote"}) {
       student.push("card.next");
       EXPECT(student.view("answer") == next);
     }
