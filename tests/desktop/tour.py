@@ -70,9 +70,12 @@ PICTURES = [
 ]
 
 
-# The README's first animation: the end of a round's failure, a wrong option, and the right one.
-ROUND = "?answer=invent-better-log&step=4", (1100, 690)
-ROUND_CLICKS = ["card.next", "card.choice.0", "card.next", "card.choice.1", "card.next", "card.next"]
+# The README's first animation. It begins in a turn, after the first move and with S1's moves offered. Then come the
+# winning move and the repair.
+ROUND = "?answer=invent-better-log&moves=", (1100, 690)
+ROUND_OPENING = ["click member.1", "click offer.heal", "await card.made.1 card.move", "settle", "click member.1",
+                 "await offer.timeout"]
+ROUND_CLICKS = ["offer.timeout", "card.choice.1", "card.next"]
 
 # Its second animation, as arguments of `film`.
 ANIMATION = ["?answer=wal", "--rate", "10", "--size", "880x520", "--out", str(ROOT / "assets/docs/torn_write.gif")]
@@ -95,7 +98,8 @@ def perform(desktop, act):
         desktop.until("all runs", lambda s: "experiment.cancel" not in s["regions"])
         desktop.xdotool("mousemove", 3, 3)
     elif verb == "await":
-        desktop.until(what, lambda s: any(region.startswith(what) for region in s["regions"]))
+        desktop.until(what, lambda s: all(any(region.startswith(start) for region in s["regions"])
+                                          for start in what.split()))
         desktop.xdotool("mousemove", 3, 3)
     elif verb == "reach":  # a virtual second, while time runs
         desktop.until(f"{what} s", lambda s: s["frame"]["time_us"] >= float(what) * 1e6)
@@ -152,7 +156,8 @@ def take_round(program):
             is_last = False
             while not is_last:
                 began, state = time.monotonic(), desktop.state()
-                is_last = state["view"]["settled"] and not state["view"]["playing"]
+                is_unfolding = "card.show" in state["regions"] and "card.move" not in state["regions"]
+                is_last = state["view"]["settled"] and not state["view"]["playing"] and not is_unfolding
                 file = f"{folder}/{len(frames)}.ppm"
                 subprocess.run(["import", "-window", "root", file], env=desktop.environment, check=True)
                 reading_s = 6 if "card.choice.0" in state["regions"] else 3.5
@@ -161,6 +166,9 @@ def take_round(program):
         try:
             desktop.until("a first picture", lambda s: s["frame"])
             desktop.focus()
+            desktop.settled()
+            for act in ROUND_OPENING:
+                perform(desktop, act)
             desktop.settled()
             record()
             for region in ROUND_CLICKS:

@@ -1,4 +1,5 @@
-// Invent Raft as one page, and Figure 2 on one sheet. What the pages should say is read from the chapters' files.
+// Invent Raft as one page, its turns in the laboratory, and Figure 2 on one sheet. What they should say is read from
+// the chapters' files.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -12,9 +13,12 @@ const parts = [...chapter('00_invent_raft').matchAll(/^```raftarium\n(.*?)\n```/
   .map((block) => JSON.parse(block[1])).filter(({ id }) => id);
 const rounds = parts.filter(({ choice }) => choice);
 const attack = parts.find((part) => part.attack);
+const ending = parts[parts.indexOf(attack) + 1];
+const roundOf = (name) => rounds.find(({ id }) => id === name);
 const rightOf = (round) => round.choice.options.find(({ adds }) => adds);
 const wrongFirst = (round) => [...round.choice.options.filter(({ adds }) => !adds), rightOf(round)];
 const sentencesOf = ({ steps = [], then = undefined }) => [...steps, ...then?.steps ?? []].map(({ say }) => say);
+const wordsOf = (round, { first = '', value }) => (first ? [first, round.choice.second, value] : [value]);
 const phone = { viewport: { width: 390, height: 844 } };
 
 async function openStory({ context, origin }, settings = {}, anchor = '') {
@@ -44,9 +48,43 @@ async function watchFailure(page, round) {
   return section;
 }
 
-async function tryOption(section, option) {
-  await section.locator('.choice').getByText(option.value, { exact: true }).click();
+async function tryOption(section, round, option) {
+  const choice = section.locator('.choice');
+  const { second, options } = round.choice;
+  if (option.first) {
+    if (await choice.getAttribute('aria-label') !== second) {
+      await choice.getByText(option.first, { exact: true }).click();
+    }
+    assert.equal(await choice.locator('p').innerText(), second);
+    assert.deepEqual(await choice.locator('button span').allTextContents(),
+      options.filter(({ first }) => first === option.first).map(({ value }) => value));
+  }
+  await choice.getByText(option.value, { exact: true }).click();
   await watch(section, sentencesOf(option));
+}
+
+async function followToLaboratory(tools, page, link) {
+  await link.click();
+  await page.waitForURL((url) => !url.pathname.includes('/answers/'));
+  const lab = await tools.lab({ page }, tools.origin);
+  await lab.ready();
+  return lab;
+}
+
+const awaitsMove = (lab, made) => lab.until(`it waits after ${made} moves`, ({ regions, wanted }) =>
+  regions['card.move'] && Object.keys(regions).filter((name) => name.startsWith('card.made.')).length === wanted, made);
+const showsTitle = (lab, title) => lab.until(`the card says: ${title}`, ({ view, wanted }) =>
+  view.card?.title === wanted && view.settled && !view.playing, title);
+
+// The reader has won the turn. `press` is 'click' or 'tap'.
+async function repair(lab, round, press) {
+  await showsTitle(lab, `You broke it. ${round.turn.goal.says}`);
+  await lab[press](`card.choice.${round.choice.options.indexOf(rightOf(round))}`);
+  for (const [at, says] of sentencesOf(round.turn.stopped).entries()) {
+    if (at > 0) await lab[press]('card.next');
+    await showsTitle(lab, says);
+  }
+  assert.equal((await lab.view()).card.finding, 'Solved');
 }
 
 test('the whole story, with every wrong choice', async (tools) => {
@@ -60,12 +98,12 @@ test('the whole story, with every wrong choice', async (tools) => {
     const section = await watchFailure(page, round);
     for (const { id, say } of round.adds ?? []) lines.set(id, say);
     assert.deepEqual(await section.locator('.choice button').allTextContents(),
-      round.choice.options.map(({ value }) => value));
+      [...new Set(round.choice.options.map(({ first, value }) => first ?? value))]);
     for (const option of wrongFirst(round)) {
       assert.equal((await unfolded(page)).at(-1), round.id);
       await section.locator('.protocol.before').waitFor();
       assert.deepEqual(await sheetOf(page), [...lines.values()].sort());
-      await tryOption(section, option);
+      await tryOption(section, round, option);
       assert.equal(await section.locator('.sentence.harm').count(), option.adds ? 0 : 1, option.value);
       if (!option.adds) await section.locator('.tried').getByText(`You tried this: ${option.verdict}`).waitFor();
     }
@@ -78,7 +116,7 @@ test('the whole story, with every wrong choice', async (tools) => {
     await section.locator('.protocol.after').waitFor();
     assert.deepEqual(await sheetOf(page), [...lines.values()].sort());
   }
-  assert.deepEqual(await unfolded(page), parts.flatMap((one) => (one === attack ? [one.id, 'figure-2'] : one.id)));
+  assert.deepEqual(await unfolded(page), parts.flatMap((one) => (one === ending ? [one.id, 'figure-2'] : one.id)));
   assert.deepEqual(pictures, []);
   await page.goto(`${tools.origin}answers/`);
   for (const { id } of rounds) await page.locator(`#first-path .done[data-key="answer:${id}"]`).waitFor();
@@ -92,7 +130,7 @@ test('on a phone, the keys lead back to the opening, and a reader who returns ca
   for (let steps = first.steps.length; steps > 0; steps--) await page.keyboard.press('ArrowLeft');
   await section.getByRole('button', { name: 'Watch' }).click();
   await watch(section, sentencesOf(first));
-  await tryOption(section, rightOf(first));
+  await tryOption(section, first, rightOf(first));
   const sheet = await section.locator('.protocol.after').boundingBox();
   const player = await section.locator('.player').boundingBox();
   assert.ok(sheet.y >= player.y + player.height);
@@ -123,19 +161,78 @@ test('reading on and an anchor unfold later rounds, but do not count as solving'
 test('the attack is left to the laboratory', async (tools) => {
   const page = await openStory(tools, {}, `#${attack.id}`);
   assert.ok(!(await page.content()).includes(attack.attack));
-  await page.getByRole('link', { name: 'Attack my protocol' }).click();
-  await page.waitForURL((url) => !url.pathname.includes('/answers/'));
-  const lab = await tools.lab({ page }, tools.origin);
-  await lab.ready();
+  const lab = await followToLaboratory(tools, page, page.getByRole('link', { name: 'Attack my protocol' }));
   await lab.until('the attack is open', ({ view, wanted }) => view.answer === wanted, attack.id);
+});
+
+test('a round links to its turn, which clicks win, and the repair stops that attack', async (tools) => {
+  const round = roundOf('invent-better-log');
+  const page = await openStory(tools, {}, `#${round.id}`);
+  const lab = await followToLaboratory(tools, page, page.locator(`#${round.id} .turn`));
+  await showsTitle(lab, `Your turn: ${round.turn.task}`);
+  await lab.place('promise');
+  for (const [made, offer] of ['offer.heal', 'offer.timeout'].entries()) {
+    await awaitsMove(lab, made);
+    await lab.click('member.1');
+    await lab.click(offer);
+  }
+  await repair(lab, round, 'click');
+});
+
+test('on a phone, a turn is played by touch: a line fails, and Undo allows another', async ({ open }) => {
+  const round = roundOf('invent-copies');
+  const lab = await open(`?answer=${round.id}`, { ...phone, hasTouch: true, isMobile: true });
+  await lab.tap('card.next');
+  for (const [made, offer] of ['offer.put', 'offer.crash'].entries()) {
+    await awaitsMove(lab, made);
+    await lab.tap('member.1');
+    await lab.tap(offer);
+  }
+  await lab.until('it says why the line has failed', ({ view, wanted }) => view.card.verdict.includes(wanted),
+    round.turn.advice[0].says);
+  for (const made of [1, 0]) {
+    await lab.tap('card.back');
+    await awaitsMove(lab, made);
+  }
+  await lab.tap('member.1');
+  await lab.tap('offer.crash');
+  await awaitsMove(lab, 1);
+  await lab.tap('card.move');
+  await lab.tap('card.move.restart.S1');
+  await repair(lab, round, 'tap');
+});
+
+test('the ending switches a rule off, and a link hides the attack from a friend', async (tools) => {
+  const round = roundOf('invent-better-log');
+  const task = `One rule is switched off. Now ${round.turn.task}`;
+  const page = await openStory(tools, {}, `#${ending.id}`);
+  await page.addInitScript(() => Object.defineProperty(navigator, 'clipboard',
+    { value: { writeText: async (text) => { document.body.dataset.copied = text; } } }));
+  const lab = await followToLaboratory(tools, page, page.getByRole('link', { name: 'The up-to-date rule' }));
+  await showsTitle(lab, task);
+  await lab.click('card.show');
+  const shownAttack = (one) => one.until('the attack has won', ({ view }) =>
+    view.card.button === 'Copy a challenge link' && view.card.verdict);
+  assert.match(await shownAttack(lab), /^The search tried \d+ lines?, .*: Reconnect S1, Time out S1\./);
+  await lab.click('card.next');
+  const { search } = new URL(await page.locator('body[data-copied]').getAttribute('data-copied'));
+  assert.equal(search, `?answer=${round.id}&challenge=heal.S1-timeout.S1`);
+
+  const friend = await tools.open(search);
+  await showsTitle(friend, task);
+  await awaitsMove(friend, 0);
+  await friend.click('card.show');
+  assert.match(await shownAttack(friend), /^The attack: Reconnect S1, Time out S1\./);
 });
 
 test('without JavaScript it is an essay with every sentence, and the wrong options first', async (tools) => {
   const page = await openStory(tools, { javaScriptEnabled: false, ...phone });
   assert.equal(await page.locator('section:visible').count(), parts.length + 1);
   for (const round of rounds) {
+    assert.deepEqual(await page.locator(`#${round.id} a[href="../index.html?answer=${round.id}&moves="]`)
+      .allTextContents(), round.turn ? [`Your turn: ${round.turn.task}`] : []);
     const expected = [...sentencesOf(round), round.choice.label,
-      ...wrongFirst(round).flatMap((option) => [option.value, ...sentencesOf(option), option.verdict]),
+      ...wrongFirst(round).flatMap((option) => [...wordsOf(round, option), ...sentencesOf(option), option.verdict]),
       'Added to your protocol'];
     let rest = await page.locator(`#${round.id}`).innerText();
     for (const words of expected) {
@@ -184,6 +281,9 @@ test('Figure 2 has its boxes and their links, and prints on one page', async ({ 
   const addressOf = (name) => page.locator('.box').getByRole('link', { name }).first().getAttribute('href');
   assert.match(await addressOf('why'), /^\.\.\/answers\/invent_raft\.html#invent-/);
   assert.match(await addressOf('code'), /^\.\.\/index\.html\?answer=figure-2&code=\w+$/);
+  await page.emulateMedia({ media: 'print' });
+  assert.match(await page.locator('.origin:visible').innerText(), /^Raftarium\s/);
+  assert.equal(await page.locator('.origin span:visible').innerText(), page.url());
   for (const format of ['A4', 'Letter']) {
     const pdf = await page.pdf({ format, path: picturePath(`figure-2-${format}.pdf`) });
     assert.equal(pdf.toString('latin1').match(/\/Type \/Page\b/g).length, 1, format);
