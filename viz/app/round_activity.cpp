@@ -124,6 +124,7 @@ void RoundActivity::replay_attacks() {
     defence.variant.harms = !defence.holds;
     defence.variant.steps = {{.says = base::text("The attack of round ", replays_.size(),
                                                  " again: ", lab::labels_of(moves), '.'),
+                              .points = {},
                               .shows_decision = false}};
     own->variants.push_back(std::move(defence.variant));
   }
