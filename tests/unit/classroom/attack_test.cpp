@@ -119,32 +119,32 @@ TEST_SUITE("the reader's turn") {
 
   TEST_CASE("a turn that is no fair puzzle is reported") {
     const std::string goal =
-        R"("goal": { "when": "leaders == 2 and any(role == leader and minority and term > 1)", "says": "Two." })";
+        R"x("goal": { "when": "leaders == 2 and any(role == leader and minority and term > 1)", "says": "Two." })x";
     const std::string allowed = R"(, "allowed": { "isolate": 1, "timeout": 1 })";
-  const std::string solution = R"(, "solution": ["isolate S2", "timeout S2"])";
-  EXPECT(mistakes_of_turn(goal + allowed + solution) == "");
-  const std::vector<std::pair<std::string, std::string>> cases{
-      {goal + allowed + R"(, "solution": ["isolate S2", "timeout S3"])",
-       "the solution does not reach the goal"},
-      {goal + allowed + R"(, "solution": ["crash S2"])", "move 1: expected one of Time out S2"},
-      {goal + allowed + R"(, "solution": ["melt S2"])", R"(got "melt S2")"},
-      {goal + allowed, R"(expected a "solution")"},
-      {goal + R"(, "allowed": { "wipe": 1 })" + solution, "wipe"},
-      {R"("goal": { "when": "S2.minority and S2.term > 1", "says": "So." })" + allowed + solution,
-       "with the right option too"}};
-  for (const auto& one : cases) {
-    const std::string mistakes = mistakes_of_turn(one.first);
-    EXPECT_MESSAGE(mistakes.find(one.second) != mistakes.npos, one.first, " gives: ", mistakes);
+    const std::string solution = R"(, "solution": ["isolate S2", "timeout S2"])";
+    EXPECT(mistakes_of_turn(goal + allowed + solution) == "");
+    const std::vector<std::pair<std::string, std::string>> cases{
+        {goal + allowed + R"(, "solution": ["isolate S2", "timeout S3"])",
+         "the solution does not reach the goal"},
+        {goal + allowed + R"(, "solution": ["crash S2"])", "move 1: expected one of Time out S2"},
+        {goal + allowed + R"(, "solution": ["melt S2"])", R"(got "melt S2")"},
+        {goal + allowed, R"(expected a "solution")"},
+        {goal + R"(, "allowed": { "wipe": 1 })" + solution, "wipe"},
+        {R"("goal": { "when": "S2.minority and S2.term > 1", "says": "So." })" + allowed + solution,
+         "with the right option too"}};
+    for (const auto& one : cases) {
+      const std::string mistakes = mistakes_of_turn(one.first);
+      EXPECT_MESSAGE(mistakes.find(one.second) != mistakes.npos, one.first, " gives: ", mistakes);
+    }
   }
-}
 
-TEST_CASE("a link has the moves, and refuses anything else") {
-  const lab::Moves moves{*lab::parse_move("heal S1"), *lab::parse_move("drop S1 S5")};
-  EXPECT(lab::to_link(moves) == "heal.S1-drop.S1.S5");
-  EXPECT(lab::moves_in_link(lab::to_link(moves)) == moves);
-  for (const char* text : {"heal", "heal.S0", "drop.S1", "crash.S1.S2", "-", "wipe.S1", "crash.S99"})
-    EXPECT_FALSE(lab::moves_in_link(text).has_value());
-}
+  TEST_CASE("a link has the moves, and refuses anything else") {
+    const lab::Moves moves{*lab::parse_move("heal S1"), *lab::parse_move("drop S1 S5")};
+    EXPECT(lab::to_link(moves) == "heal.S1-drop.S1.S5");
+    EXPECT(lab::moves_in_link(lab::to_link(moves)) == moves);
+    for (const char* text : {"heal", "heal.S0", "drop.S1", "crash.S1.S2", "-", "wipe.S1", "crash.S99"})
+      EXPECT_FALSE(lab::moves_in_link(text).has_value());
+  }
 }
 
 }  // namespace raftarium::classroom
