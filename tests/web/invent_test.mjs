@@ -216,7 +216,7 @@ test('the ending switches a rule off, and a link hides the attack from a friend'
   assert.match(await shownAttack(lab), /^The search tried \d+ lines?, .*: Reconnect S1, Time out S1\./);
   await lab.click('card.next');
   const { search } = new URL(await page.locator('body[data-copied]').getAttribute('data-copied'));
-  assert.equal(search, `?answer=${round.id}&challenge=heal.S1-timeout.S1`);
+  assert.equal(search, `?answer=${round.id}&challenge=aGVhbC5TMS10aW1lb3V0LlMx`);
 
   const friend = await tools.open(search);
   await showsTitle(friend, task);

@@ -243,10 +243,11 @@ Card PuzzleActivity::make_card() const {
 }
 
 std::string PuzzleActivity::position_in_link() const {
-  const std::string moves = lab::to_link(attack_.moves);
-  if (is_challenge_) return answer_in_link() + "&challenge=" + (attack_.wins ? moves : lab::to_link(dare_));
+  if (is_challenge_)
+    return answer_in_link() + "&challenge=" + lab::to_challenge(attack_.wins ? attack_.moves : dare_);
   if (stop().variant == spec().usual && !is_in_turn()) return answer_in_link();
-  return answer_in_link() + classroom::to_link(played_, {stop().variant}) + "&moves=" + moves;
+  return answer_in_link() + classroom::to_link(played_, {stop().variant}) +
+         "&moves=" + lab::to_link(attack_.moves);
 }
 
 }  // namespace raftarium::viz

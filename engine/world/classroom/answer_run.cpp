@@ -209,10 +209,12 @@ base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const l
   position.is_challenge = link.has("challenge");
   if (const char* name = position.is_challenge ? "challenge" : "moves"; link.has(name)) {
     if (!answer.run->puzzle) return base::Error{base::text("link: ", name, ": this answer has no turn")};
-    const auto moves = lab::moves_in_link(link.value(name));
+    const auto moves =
+        (position.is_challenge ? lab::moves_in_challenge : lab::moves_in_link)(link.value(name));
     if (!moves || moves->size() > lab::Puzzle::kMaxMoves)
-      return base::Error{
-          base::text("link: ", name, R"(: expected up to four moves, as in "crash.S1-timeout.S2")")};
+      return base::Error{position.is_challenge
+                             ? "link: challenge: the attack in it is damaged; ask for the whole link"
+                             : R"(link: moves: expected up to four moves, as in "crash.S1-timeout.S2")"};
     position.moves = *moves;
     return position;
   }

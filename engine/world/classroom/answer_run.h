@@ -45,7 +45,7 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant);
 base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVariant& variant);
 
 // What a link says beside "answer=": "&without" for the switch, "&position=3" for the slider or a choice, and
-// "&step=2". In the reader's turn it says "&moves=crash.S1", or "&challenge=crash.S1" with moves that stay hidden.
+// "&step=2". In the reader's turn it says "&moves=crash.S1", or "&challenge=" with encoded moves that stay hidden.
 struct AnswerPosition {
   std::size_t variant = 0;
   std::optional<std::size_t> step{};  // counted from 0; nullopt: the run plays from its beginning

@@ -142,6 +142,8 @@ TEST_SUITE("the reader's turn") {
     const lab::Moves moves{*lab::parse_move("heal S1"), *lab::parse_move("drop S1 S5")};
     EXPECT(lab::to_link(moves) == "heal.S1-drop.S1.S5");
     EXPECT(lab::moves_in_link(lab::to_link(moves)) == moves);
+    EXPECT(lab::moves_in_challenge(lab::to_challenge(moves)) == moves);
+    EXPECT_FALSE(lab::moves_in_challenge(lab::to_link(moves)).has_value());
     for (const char* text : {"heal", "heal.S0", "drop.S1", "crash.S1.S2", "-", "wipe.S1", "crash.S99"})
       EXPECT_FALSE(lab::moves_in_link(text).has_value());
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/encoding.h"
 #include "base/text.h"
 #include "lab/scenario/servers.h"
 #include "sim/world_config.h"
@@ -59,6 +60,13 @@ std::string to_link(const Moves& moves) {
   }
   return text;
 }
+
+std::optional<Moves> moves_in_challenge(std::string_view text) {
+  const std::optional<std::string> plain = base::parse_base64url(text);
+  return plain ? moves_in_link(*plain) : std::nullopt;
+}
+
+std::string to_challenge(const Moves& moves) { return base::base64url(to_link(moves)); }
 
 std::string labels_of(const Moves& moves) {
   std::string text;

@@ -43,6 +43,9 @@ sim::Command command_of(const Move& move);
 std::optional<Move> parse_move(std::string_view text);
 std::optional<Moves> moves_in_link(std::string_view text);
 std::string to_link(const Moves& moves);
+// The same in base64url, so that the reader of a challenge's link does not see the attack.
+std::optional<Moves> moves_in_challenge(std::string_view text);
+std::string to_challenge(const Moves& moves);
 std::string labels_of(const Moves& moves);  // "Reconnect S1, Time out S1"
 
 }  // namespace raftarium::lab
