@@ -414,6 +414,8 @@ std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
     lines.back().index =
         event.kind == sim::Event::Kind::SnapshotMade ? event.message_index : event.raft.entry.index;
     lines.back().request = lines.back().topic == Topic::Request ? world.requests().size() : event.request;
+    if (lines.back().topic == Topic::Request && node == raft::kNone)
+      lines.back().node = world.requests().back().at;
   }
   tell_mistakes(world, lines);
   return lines;
