@@ -14,6 +14,7 @@ struct AnswerCard : classroom::AnswerPlace {
   bool is_solved = false;                               // a round's right option has been played
   std::shared_ptr<const classroom::Reading> reading{};  // null if it is read in the course
   std::shared_ptr<const lab::AnswerRunSpec> own_run{};  // with the reader's moves; null: the answer's
+  const lab::Answer* linked_from = nullptr;  // the course's answer whose text has led to this round
 
   bool is_built_in() const { return reading == nullptr || reading->own == nullptr; }
   // Another answer of its reading, or else of the course.

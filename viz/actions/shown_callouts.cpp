@@ -33,6 +33,15 @@ bool has_applied(const DecisionMark* decision, const MemberView& member) {
   return decision != nullptr && decision->server == member.id && decision->gist.rule == raft::Rule::Apply;
 }
 
+// The earlier vote of a server that has just voted a second time in one term, or else kNone.
+raft::NodeId replaced_vote(const DecisionMark& mark) {
+  if (!mark.change) return raft::kNone;
+  const auto& before = mark.change->before.hard_state;
+  const auto& after = mark.change->after.hard_state;
+  return before.term == after.term && after.vote != raft::kNone && after.vote != before.vote ? before.vote
+                                                                                             : raft::kNone;
+}
+
 // The variables that the step depends on.
 void add_variables(const CalloutContext& context, const MemberView& member, Passing<Callout>& rows) {
   const DecisionMark* decision = context.decision;
@@ -70,7 +79,14 @@ void add_variables(const CalloutContext& context, const MemberView& member, Pass
 
 void add_decision(const CalloutContext& context, const MemberView& member, Passing<Callout>& rows) {
   const DecisionMark& mark = *context.decision;
-  if (!mark.gist.tag.empty() && mark.is_current) rows.push_back({Kind::Tag, Words(mark.gist.tag)});
+  if (const raft::NodeId first = replaced_vote(mark);
+      first != raft::kNone && context.guide.plain && mark.is_current) {
+    std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Vote; });
+    rows.push_back({Kind::Tag, "voted for " + server_name(context.frame, first) + " and " +
+                                   server_name(context.frame, mark.change->after.hard_state.vote)});
+  } else if (!mark.gist.tag.empty() && mark.is_current) {
+    rows.push_back({Kind::Tag, Words(mark.gist.tag)});
+  }
   if (mark.pointed.timer && *mark.timer != '\0') rows.push_back({Kind::Tag, mark.timer});
   // A step that is about somebody else's request has nothing to do with what the server counts for itself.
   const bool answers_request = mark.message && !raft::is_response(mark.message->type) && mark.is_current;

@@ -91,6 +91,14 @@ base::Status AnswerRunner::ask(const std::string& id, bool as_challenge) {
   }
   const lab::Answer* answer = classroom::find_answer(id).answer;
   const bool has_own_run = bench_.selection().guide.mode != Guidance::Mode::FirstPlay;
+  if (const auto shown = bench_.selection().answer;
+      answer != nullptr && is_round(*answer) && shown && !shown->reading &&
+      bench_.selection().guide.is_answer() && shown->chapter != &classroom::invent_raft()) {
+    AnswerCard card = card_at_start(classroom::find_answer(id));
+    card.linked_from = shown->answer;
+    play_as_linked(std::move(card), link);
+    return {};
+  }
   if (answer == nullptr || as_challenge || !has_room_for_answer(bench_) ||
       (!bench_.is_led() && (answer->run || !has_own_run)))
     return open(id, link);

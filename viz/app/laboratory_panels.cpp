@@ -21,7 +21,7 @@ void add_wanted_panels(Sight& sight, const Frame& frame, const Selection& select
 }
 
 Sight::RoundPart part_of_round(const Card& card) {
-  if (!card.text.empty() || card.turn) return Sight::RoundPart::Opening;
+  if (!card.text.empty()) return Sight::RoundPart::Opening;
   if (!card.choices.empty()) return Sight::RoundPart::Options;
   return card.is_good && card.finishes ? Sight::RoundPart::NewRules : Sight::RoundPart::Step;
 }

@@ -82,28 +82,41 @@ TEST_SUITE("presentation mode") {
           if (teacher.card().finishes) return;
           EXPECT(share_of_run(teacher, kLaptopInHall) >= 0.65F);
           EXPECT_FALSE(teacher.has("panel.protocol"));
+          if (teacher.has("card.move"))
+            EXPECT(teacher.region("card.move").bottom() <= teacher.region("panel.card").bottom());
           if (!teacher.card().choices.empty()) return;
         }
       };
       play_on();
       const lab::AnswerVariant& right = *round.run->right_option();
-      std::vector<Card::Choice> options = teacher.card().choices;
-      const std::string last = "card.choice." + std::to_string(options.size() - 1);
-      std::stable_partition(options.begin(), options.end(),
-                            [&](const Card::Choice& option) { return option.says != right.name; });
-      for (const Card::Choice& option : options) {
+      const auto choose = [&](const std::string& words) {
+        const std::size_t count = teacher.card().choices.size();
         REQUIRE(teacher.has("card.highlight"));
-        EXPECT(teacher.region(last).bottom() <= teacher.region("panel.card").bottom());
+        EXPECT(teacher.region("card.choice." + std::to_string(count - 1)).bottom() <=
+               teacher.region("panel.card").bottom());
         teacher.proofread();
         const auto is_lit = [&](const Card::Choice& one) {
-          return one.says == option.says && one.mark == Card::Choice::Mark::Chosen;
+          return one.says == words && one.mark == Card::Choice::Mark::Chosen;
         };
-        for (std::size_t i = 0; i < options.size(); ++i) {
+        for (std::size_t i = 0; i < count; ++i) {
           if (std::none_of(teacher.card().choices.begin(), teacher.card().choices.end(), is_lit))
             teacher.key(ImGuiKey_PageUp);
         }
         play_on();
-        EXPECT(round.run->variants[variant_shown(teacher)].name == option.says);
+      };
+      std::vector<const lab::AnswerVariant*> options;
+      for (const lab::AnswerVariant& option : round.run->variants) {
+        if (!option.verdict.empty() && !option.is_sequel) options.push_back(&option);
+      }
+      const auto rank = [&](const lab::AnswerVariant* one) {
+        return std::pair(one == &right, one->first_answer);
+      };
+      std::stable_sort(options.begin(), options.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
+      for (const lab::AnswerVariant* option : options) {
+        if (!option->first_answer.empty() && teacher.card().verdict != round.run->second_question)
+          choose(option->first_answer);
+        choose(option->first_answer.empty() ? option->name : option->second_answer);
+        EXPECT(round.run->variants[variant_shown(teacher)].name == option->name);
       }
       EXPECT(teacher.region("card.verdict").bottom() <= teacher.region("panel.card").bottom());
       for (const lab::ProtocolLine& line : right.adds)
@@ -142,12 +155,11 @@ TEST_SUITE("presentation mode") {
         for (int presses = 0; presses < 20 && teacher.card().choices.empty(); ++presses) teacher.key(key);
       };
       go_to_choice();
-      const std::size_t last_step = teacher.card().step;
       for (std::size_t left = teacher.card().choices.size(); left > 0; --left) {
         REQUIRE_FALSE(teacher.card().choices.empty());
         teacher.key(back);
       }
-      EXPECT((teacher.card().choices.empty() && teacher.card().step + 1 == last_step));
+      EXPECT((teacher.card().choices.empty() && teacher.card().turn->made.size() == 1));  // of two moves
       go_to_choice();
       teacher.key(forward);
       EXPECT(variant_shown(teacher) != 0);

@@ -199,7 +199,7 @@ TEST_SUITE("Invent Raft on the screen") {
     watch_consequences(student);
     EXPECT(student.card().verdict.starts_with("The search tried "));
     student.push("card.next");
-    EXPECT(link == "?answer=invent-better-log&challenge=heal.S1-timeout.S1");
+    EXPECT(link == "?answer=invent-better-log&challenge=aGVhbC5TMS10aW1lb3V0LlMx");
     student.go(link);
     EXPECT(student.card().turn->made.empty());
     student.use("Show me");
@@ -224,6 +224,13 @@ TEST_SUITE("Invent Raft on the screen") {
         }
       }
     }
+  }
+
+  TEST_CASE("a second vote is drawn beside the first, and a phone can replay the step") {
+    Asker student("?answer=invent-votes&position=2&step=2", {390, 844});
+    EXPECT(student.words_in("stage").find("voted for S1 and S5") != std::string::npos);
+    student.click("card.hint");
+    EXPECT(student.card().step == 0);
   }
 
   TEST_CASE("a rule on the sheet leads to the round that demanded it") {
@@ -312,6 +319,8 @@ The paper.
     Asker student("?answer=figure-2");
     student.push("link.1");
     EXPECT(student.view("answer").starts_with("invent-"));
+    student.push("round.return");
+    EXPECT(student.view("answer") == "figure-2");
     student.go("?answer=figure-2&code=commit");
     EXPECT(student.app().workbench().selection().rulebook.chosen == raft::Rule::Commit);
   }

@@ -5,6 +5,7 @@
 
 #include "viz/actions/answer_card.h"
 #include "viz/drawing/prose.h"
+#include "viz/drawing/text.h"
 #include "viz/panels/cards/card_parts.h"
 
 namespace raftarium::viz {
@@ -107,8 +108,9 @@ void draw_round_card(const DockRoom& room) {
     });
   };
   if (card.finishes) add_finding();
-  column.paragraph(ui.semibold(card.turn && !ui.narrow() ? type::kTitle : title, tone), card.title,
-                   "card.text");
+  column.paragraph(
+      ui.semibold(card.turn && !ui.narrow() && !is_on_projector(room) ? type::kTitle : title, tone),
+      card.title, "card.text");
   if (!card.finishes) add_finding();
   if (!card.verdict.empty())
     column.paragraph(ui.regular(size, card.turn && card.turn->has_failed ? theme.warning : theme.text),
@@ -123,7 +125,7 @@ void draw_round_card(const DockRoom& room) {
                            region);
   }
   if (card.turn) {
-    column.gap(6);
+    column.gap(is_on_projector(room) ? 0 : 6);
     lay_out_moves(room, column);
   }
   // A phone does not show the sheet.
@@ -148,6 +150,7 @@ void draw_round_card(const DockRoom& room) {
 }
 
 void draw_round_buttons(const DockRoom& room) {
+  constexpr float kRoomForReplay = 280;
   const auto& [frame, chrome, selection, commands, ui, area] = room;
   fill(ui.list(), area, ink(ui.theme().panel));
   ui.region("panel.steps", area);
@@ -155,11 +158,18 @@ void draw_round_buttons(const DockRoom& room) {
   const AnswerCard& round = *selection.answer;
   const bool is_start =
       !chrome.card->text.empty() && round.is_built_in() && round.answer == round.chapter->answers.data();
-  if (const char* essay = ui.narrow() ? "As a page" : "Read the story as one page";
-      is_start && chrome.can_open_chapter &&
-      ui.button(row.cut_right(ui.button_width(essay)),
-                {"round.essay", essay, "", "", Icon::None, Button::Style::Ghost}))
+  const auto offer = [&](const char* name, const char* label) {
+    return room.ui.button(row.cut_right(room.ui.button_width(label)),
+                          {name, label, "", "", Icon::None, Button::Style::Ghost});
+  };
+  // A phone has room for these only beside the round's introduction.
+  if (round.linked_from != nullptr && (!ui.narrow() || !chrome.card->text.empty())) {
+    if (offer("round.return", ui.narrow() ? "Return" : "Back to what you were reading"))
+      commands.steer(cmd::OpenAnswer{round.linked_from->id});
+  } else if (is_start && chrome.can_open_chapter &&
+             offer("round.essay", ui.narrow() ? "As a page" : "Read the story as one page")) {
     commands.steer(cmd::ReadChapter{});
+  }
   if (!ui.narrow() && chrome.card->turn) return draw_turn_buttons(*chrome.card, commands, ui, row);
   if (!ui.narrow()) return draw_card_buttons(*chrome.card, commands, ui, row, true);
   const char* label = selection.dock.high ? "Back to the round" : "Protocol";
@@ -168,7 +178,11 @@ void draw_round_buttons(const DockRoom& room) {
                 {"round.protocol", label, "", ""}))
     selection.dock.high = !selection.dock.high;
   Card brief = *chrome.card;
-  if (!brief.button.empty()) brief.hint.clear();
+  if (!brief.button.empty() && std::exchange(brief.hint, {}) == text::kOnceMore &&
+      row.w >= kRoomForReplay &&
+      ui.button(row.cut_right(kTouchTarget + 6).inset(3, 0),
+                {"card.hint", "", text::kOnceMore, "", Icon::ToStart}))
+    commands.steer(cmd::CardButton::Hint);
   if (row.w > 0)
     brief.turn ? draw_turn_buttons(brief, commands, ui, row) : draw_card_buttons(brief, commands, ui, row);
 }

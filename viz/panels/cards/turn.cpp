@@ -36,7 +36,8 @@ void lay_out_moves(const DockRoom& room, Column& column) {
   const lab::Moves possible = room.selection.guide.moves.value_or(lab::Moves());
   const bool is_at_message = !possible.empty() && possible.front().to != raft::kNone;
   std::uint64_t& listed = ui.kept<TurnKept>().listed;
-  ChipFlow flow{column, ui.narrow() ? kTouchTarget : 38};
+  ChipFlow flow{column, ui.narrow() ? kTouchTarget : room.selection.presenting ? 32 : 38};
+  const bool was_listed = listed == card.id;
   for (std::size_t i = 0; i < card.turn->par; ++i) {
     const bool is_next = i == made.size() && !possible.empty();
     const Words words =
@@ -77,6 +78,8 @@ void lay_out_moves(const DockRoom& room, Column& column) {
       room.commands.act(command_of(move));
   }
   flow.end_line();
+  if (!was_listed && column.y > room.area.bottom())
+    ImGui::SetScrollY(ImGui::GetScrollY() + column.y - room.area.bottom());
 }
 
 void draw_turn_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row) {
