@@ -410,7 +410,7 @@ TEST_SUITE("calm stage") {
           return all;
         };
         const auto opened = buttons();
-        REQUIRE(opened.size() == 5);
+        REQUIRE(opened.size() == 6);
         for (const auto& [name, box] : opened) {
           for (const Vec2 server : screen.places_of("member.")) EXPECT_FALSE(box.contains(server));
         }

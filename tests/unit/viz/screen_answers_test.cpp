@@ -112,7 +112,10 @@ TEST_SUITE("answers on the screen") {
       for (const lab::Answer& answer : test::some_of(chapter->answers)) {
         for (std::size_t number = 0; answer.run && number < answer.run->variants.size(); ++number) {
           INFO(answer.id, ", position ", number + 1);
-          student.go("?answer=" + answer.id + classroom::to_link(answer, {number}));
+          // Without a step, the link would open the reader's turn.
+          const bool has_turn = answer.run->puzzle && number == answer.run->usual;
+          student.go("?answer=" + answer.id + classroom::to_link(answer, {number}) +
+                     (has_turn ? "&step=1" : ""));
           Workbench& bench = student.app().workbench();
           const std::vector<lab::AnswerStep>& steps = answer.run->variants[number].steps;
           bench.activity().hint();
