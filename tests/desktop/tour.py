@@ -75,7 +75,7 @@ PICTURES = [
 ROUND = "?answer=invent-better-log&moves=", (1100, 690)
 ROUND_OPENING = ["click member.1", "click offer.heal", "await card.made.1 card.move", "settle", "click member.1",
                  "await offer.timeout"]
-ROUND_CLICKS = ["offer.timeout", "card.choice.1", "card.next"]
+ROUND_CLICKS = ["offer.timeout", "card.choice.1", "card.choice.0", "card.next"]
 
 # Its second animation, as arguments of `film`.
 ANIMATION = ["?answer=wal", "--rate", "10", "--size", "880x520", "--out", str(ROOT / "assets/docs/torn_write.gif")]

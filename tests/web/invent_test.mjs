@@ -204,7 +204,7 @@ test('on a phone, a turn is played by touch: a line fails, and Undo allows anoth
 
 test('the ending switches a rule off, and a link hides the attack from a friend', async (tools) => {
   const round = roundOf('invent-better-log');
-  const task = `One rule is switched off. Now ${round.turn.task}`;
+  const task = `One repair is switched off. Now ${round.turn.task}`;
   const page = await openStory(tools, {}, `#${ending.id}`);
   await page.addInitScript(() => Object.defineProperty(navigator, 'clipboard',
     { value: { writeText: async (text) => { document.body.dataset.copied = text; } } }));

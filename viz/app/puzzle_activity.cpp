@@ -200,7 +200,7 @@ void PuzzleActivity::describe_turn(Card& card) const {
       Card::Turn{{attack_.moves.begin(), attack_.moves.begin() + static_cast<std::ptrdiff_t>(moves_seen())},
                  puzzle().par,
                  is_challenge_ && dare_.empty() ? "Let the search try" : "Show me"};
-  card.title = (is_challenge_ ? "One rule is switched off. Now " : "Your turn: ") + puzzle().task;
+  card.title = (is_challenge_ ? "One repair is switched off. Now " : "Your turn: ") + puzzle().task;
   card.verdict = steps[stop().step - (phase() == Phase::Running ? 1 : 0)].says;
   card.choices.clear();
   card.button.clear();

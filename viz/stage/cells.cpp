@@ -51,7 +51,7 @@ Words term_in_cell(const EntryView& entry, const Pen& pen, float width) {
 
 // The same, with "retry" if it is one and there is room for both.
 Words note_in_cell(const EntryView& entry, const Pen& pen, float width) {
-  const Words term = term_in_cell(entry, pen, width);
+  Words term = term_in_cell(entry, pen, width);
   if (!entry.is_retry) return term;
   const Words both = entry.shows_term ? "term " + digits(entry.term.value()) + ", retry" : Words("retry");
   return text_width(pen, both) <= width ? both : term;

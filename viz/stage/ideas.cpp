@@ -60,7 +60,8 @@ void lay_out_ideas(Stage& stage) {
   if (promise.empty()) return;
   const float words = std::max(text_width(ui.semibold(stage.font, 0), promise) + 30,
                                text_width(ui.regular(stage.small, 0), kPromiseHeading));
-  const Vec2 size{words + (ui.narrow() ? 16 : 28), stage.font + stage.small + (ui.narrow() ? 14 : 24)};
+  const Vec2 size{words + (ui.narrow() ? 16.0F : 28.0F),
+                  stage.font + stage.small + (ui.narrow() ? 14.0F : 24.0F)};
   LabelRequest request{"promise", Priority::Button};
   for (const Vec2 at : places_at_edges(stage, size))
     request.candidates.push_back({box_around(at, size), static_cast<float>(request.candidates.size())});

@@ -69,7 +69,7 @@ class PastedTableWriter {
     for (std::size_t at = 0; at < logs_.size(); ++at) {
       const std::size_t trap = at == trapped ? below(4) : 4;
       // One draw per statement, because compilers evaluate arguments in different orders.
-      all += bullet + (trap < 2 ? label() : "") + names[at] + mark;
+      all.append(bullet).append(trap < 2 ? label() : "").append(names[at]).append(mark);
       all += log_text(logs_[at], form, trap == 2);
       all += (trap == 3 ? remark_with_numbers() : plain_remark()) + '\n';
     }

@@ -120,6 +120,15 @@ TEST_SUITE("focus") {
     for (int frame = 0; frame < 30 * 5; ++frame) REQUIRE(run.draw().members[0].past.is_fresh);
   }
 
+  TEST_CASE("an entry that is overwritten by the same write is told apart by its term") {
+    WatchedRun run(R"(, {"at": "200ms", "do": "isolate", "node": "S1"},
+        {"at": "210ms", "do": "put", "through": "S1", "key": "x", "value": "1"},
+        {"at": "220ms", "do": "timeout", "node": "S2"},
+        {"at": "300ms", "do": "put", "through": "S2", "key": "x", "value": "1"}, {"at": "400ms", "do": "heal_all"})");
+    run.play_until("x=1 at index 1 is overwritten on S1.");
+    EXPECT(run.captions.back().find("reads the same but is of term 2.") != std::string::npos);
+  }
+
   TEST_CASE("an isolated server starts about one election a second, and the caption has its term") {
     WatchedRun run(R"(, {"at": "200ms", "do": "isolate", "node": "S3"})");
     run.play_until("S3 keeps starting elections: terms 2 to 4.");

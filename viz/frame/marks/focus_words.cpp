@@ -246,6 +246,7 @@ Caption caption_of_overwrite(const Focus& focus, const Frame& frame) {
   const EntryView* lost = nullptr;
   bool is_one = true;
   bool was_committed = false;
+  raft::Term twin;  // of the entry that has taken its place, if both read the same
   for (const MemberView& member : frame.members) {
     if (!is_among_servers(focus.servers, member.id)) continue;
     const std::vector<EntryView>& ghosts = member.past.ghosts;
@@ -253,13 +254,18 @@ Caption caption_of_overwrite(const Focus& focus, const Frame& frame) {
     is_one = is_one && ghosts.size() == 1 && ghosts.front().index == focus.index &&
              same_entry(*lost, ghosts.front());
     was_committed = was_committed || ghosts.empty() || ghosts.front().is_committed();
+    const EntryView* now = entry_at(member, focus.index);
+    if (is_one && now != nullptr && now->kind == lost->kind && now->text == lost->text) twin = now->term;
   }
   const Words index = digits(focus.index.value());
   const Words where = " overwritten on " + list_of_servers(frame, focus.servers) + ".";
-  return {is_one && lost != nullptr ? name_of_entry(*lost) + " at index " + index + " is" + where
-                                    : "The log from index " + index + " on is" + where,
-          Words(was_committed ? "The" : "It was never committed, and the") + " leader of term " +
-              digits(focus.term.value()) + " has another entry there."};
+  return {
+      is_one && lost != nullptr ? name_of_entry(*lost) + " at index " + index + " is" + where
+                                : "The log from index " + index + " on is" + where,
+      Words(was_committed ? "The" : "It was never committed, and the") + " leader of term " +
+          digits(focus.term.value()) + " has another entry there" +
+          (is_one && !twin.is_zero() ? ", which reads the same but is of term " + digits(twin.value()) + "."
+                                     : Words("."))};
 }
 
 Caption caption_of_violation(const Focus& focus, const Frame& frame) {

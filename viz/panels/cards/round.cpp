@@ -219,7 +219,10 @@ void draw_reason(const DockRoom& room, Column& column, const lab::ProtocolLine& 
     room.commands.steer(cmd::OpenAnswer{round.id});
   column.gap(column.target);
   if (!round.run->puzzle || (card.spec().attack.empty() && !card.position.is_challenge)) return;
-  if (column.link("protocol.break", "Switch it off, and break the protocol", "", Align::Left))
+  if (column.link("protocol.break",
+                  repair->adds.size() == 1 ? "Switch it off, and break the protocol"
+                                           : "Switch off that round's rules",
+                  "", Align::Left))
     room.commands.steer(cmd::OpenAnswer{round.id, true});
   column.gap(column.target);
 }
@@ -242,7 +245,10 @@ void draw_protocol(const DockRoom& room) {
   if (is_brief) {
     head.paragraph(ui.regular(type::kBody, theme.muted), "New in this round", "protocol.tip");
   } else if (card.position.is_challenge) {
-    draw_open_line(head, "Switched off: " + run.right_option()->adds.front().says);
+    const lab::Protocol& off = run.right_option()->adds;
+    draw_open_line(head, off.size() == 1 ? "Switched off: " + Words(off.front().says)
+                                         : "Switched off: the " + digits(off.size()) +
+                                               " rules that this round has added");
   } else if (!room.chrome.card->choices.empty()) {
     draw_open_line(head, "A rule is missing");
   } else if (run.has_choice && card.position.variant != run.usual && !has_grown) {

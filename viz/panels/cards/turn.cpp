@@ -85,7 +85,7 @@ void lay_out_moves(const DockRoom& room, Column& column) {
 void draw_turn_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row) {
   const auto press = [&](const char* name, const std::string& label, std::string_view widest,
                          cmd::CardButton which, bool is_enabled) {
-    const Rect box = row.cut_left(std::min(row.w, ui.button_width(widest) + (ui.narrow() ? 0 : 12)));
+    const Rect box = row.cut_left(std::min(row.w, ui.button_width(widest) + (ui.narrow() ? 0.0F : 12.0F)));
     row.cut_left(std::min(row.w, 6.0F));
     const bool is_due = which == cmd::CardButton::Back && card.turn->has_failed;
     if (ui.button(box, {name, label, "", "", Icon::None,
