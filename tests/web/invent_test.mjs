@@ -213,7 +213,7 @@ test('the ending switches a rule off, and a link hides the attack from a friend'
   await lab.click('card.show');
   const shownAttack = (one) => one.until('the attack has won', ({ view }) =>
     view.card.button === 'Copy a challenge link' && view.card.verdict);
-  assert.match(await shownAttack(lab), /^The search tried \d+ lines?, .*: Reconnect S1, Time out S1\./);
+  assert.match(await shownAttack(lab), /^The search tried \d+ sequences? of moves, .*: Reconnect S1, Time out S1\./);
   await lab.click('card.next');
   const { search } = new URL(await page.locator('body[data-copied]').getAttribute('data-copied'));
   assert.equal(search, `?answer=${round.id}&challenge=aGVhbC5TMS10aW1lb3V0LlMx`);

@@ -1,8 +1,10 @@
 #include "viz/actions/round_look.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
+#include "viz/frame/conflicts.h"
 #include "viz/frame/marks/decision.h"
 
 namespace raftarium::viz {
@@ -41,6 +43,13 @@ bool is_uninvented(const lab::HiddenParts& hidden, const raft::Message& message)
          (hidden.timers && (type == Type::MsgHeartbeat || type == Type::MsgHeartbeatResp));
 }
 
+bool is_on_running_server(const Frame& frame, const EntryView& entry) {
+  return std::any_of(frame.members.begin(), frame.members.end(), [&](const MemberView& member) {
+    const EntryView* own = entry_at(member, entry.index);
+    return member.process == Process::Running && own != nullptr && same_entry(*own, entry);
+  });
+}
+
 }  // namespace
 
 void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
@@ -52,6 +61,11 @@ void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
     member.harm.note.clear();
     // A struck entry under a log that never had it would seem to have been there.
     if (member.past.ghosts.empty() && std::string_view(member.harm.how) == "missing")
+      member.harm.lost.clear();
+    // A write is not lost while a running server has it. The struck entry says what became of this copy.
+    if (!member.past.ghosts.empty() && std::string_view(member.harm.how) == "lost" &&
+        std::all_of(member.harm.lost.begin(), member.harm.lost.end(),
+                    [&](const EntryView& entry) { return is_on_running_server(frame, entry); }))
       member.harm.lost.clear();
     if (hidden.votes) member.status.hard_state.vote = raft::kNone;
     member.known.timer = member.known.timer && !hidden.timers;

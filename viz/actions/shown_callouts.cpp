@@ -49,8 +49,10 @@ void add_variables(const CalloutContext& context, const MemberView& member, Pass
   const bool is_deciding = decision != nullptr && decision->server == member.id;
   const bool is_in_step = decision != nullptr && decision->centers_on(member.id);
   const raft::NodeId vote = member.status.hard_state.vote;
+  // A move is about one server, but the reader needs everyone's vote to plan the next.
+  const bool is_concerned = is_in_step || (guide.moves && member.process == Process::Running);
   const bool is_asked =
-      is_in_step && asks_for(guide, decision, lab::StageDetail::Votes) && !is_leader(member);
+      is_concerned && asks_for(guide, decision, lab::StageDetail::Votes) && !is_leader(member);
   const bool is_of_step =
       is_deciding && decision->turns_on_vote && (vote != raft::kNone || !guide.is_answer());
   if (member.known.last_index && (context.is_selected || is_asked || is_of_step ||
@@ -85,6 +87,11 @@ void add_decision(const CalloutContext& context, const MemberView& member, Passi
     rows.push_back({Kind::Tag, "voted for " + server_name(context.frame, first) + " and " +
                                    server_name(context.frame, mark.change->after.hard_state.vote)});
   } else if (!mark.gist.tag.empty() && mark.is_current) {
+    // "votes for S2" needs no "voted for S2" below it.
+    if (context.guide.round && mark.gist.rule == raft::Rule::Vote && mark.change &&
+        mark.change->before.hard_state.vote != mark.change->after.hard_state.vote &&
+        mark.change->after.hard_state.vote != raft::kNone)
+      std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Vote; });
     rows.push_back({Kind::Tag, Words(mark.gist.tag)});
   }
   if (mark.pointed.timer && *mark.timer != '\0') rows.push_back({Kind::Tag, mark.timer});

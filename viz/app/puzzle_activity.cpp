@@ -227,16 +227,17 @@ Card PuzzleActivity::make_card() const {
     describe_turn(card);
     return card;
   }
-  if (!is_shown_) card.title = "You broke it. " + card.title;
+  if (!is_shown_ && !is_halfway()) card.title = "You broke it. " + card.title;
   if (!asks_second_question()) card.back = "Undo";
   if (!is_challenge_) return card;
   card.choices.clear();
-  card.verdict = base::text(
-      searched_lines_ > 0
-          ? base::text("The search tried ", searched_lines_, searched_lines_ == 1 ? " line" : " lines",
-                       ", and found this attack: ")
-          : "The attack: ",
-      lab::labels_of(attack_.moves), ". Dare a friend to find one. If they give up, Show me plays yours.");
+  card.verdict =
+      base::text(searched_lines_ > 0 ? base::text("The search tried ", searched_lines_,
+                                                  searched_lines_ == 1 ? " sequence" : " sequences",
+                                                  " of moves, and found this attack: ")
+                                     : "The attack: ",
+                 lab::labels_of(attack_.moves),
+                 ". Dare a friend to find one. The link hides it until they press Show me.");
   card.button = "Copy a challenge link";
   card.hint = "Another rule";
   return card;

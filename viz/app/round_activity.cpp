@@ -64,6 +64,7 @@ bool RoundActivity::takes_remote() {
 void RoundActivity::arrive() {
   constexpr double kGlanceS = 0.6;
   constexpr double kLettersPerS = 30;
+  is_halfway_ = false;
   const classroom::NextMove::Kind next = next_move().kind;
   const bool is_option = stop().variant != spec().usual && spec().has_choice;
   if (next == classroom::NextMove::Kind::Choose && is_option)
@@ -78,9 +79,9 @@ void RoundActivity::arrive() {
   const std::vector<Option> all = options();
   highlighted_ = 0;
   while (highlighted_ + 1 < all.size() && has_failed(all[highlighted_])) ++highlighted_;
-  const std::vector<lab::AnswerStep>& steps = answer_card().variant().steps;
-  unread_s_ = is_replaying_ ? 2 * kGlanceS
-                            : kGlanceS + static_cast<double>(steps[stop().step].says.size()) / kLettersPerS;
+  const lab::AnswerVariant& variant = answer_card().variant();
+  const std::string& words = is_replaying_ ? variant.verdict : variant.steps[stop().step].says;
+  unread_s_ = (is_replaying_ ? 2 : 1) * kGlanceS + static_cast<double>(words.size()) / kLettersPerS;
   AnswerActivity::arrive();
 }
 
@@ -122,6 +123,11 @@ void RoundActivity::replay_attacks() {
     if (!scenario) continue;
     replays_.push_back({std::move(*scenario), defence.variant.from_us, {{defence.end_us}}});
     defence.variant.harms = !defence.holds;
+    // Such a write may well be lost, which looks like a success.
+    defence.variant.verdict =
+        defence.unconfirmed.empty()
+            ? ""
+            : "No client was told that " + defence.unconfirmed + " is saved, so no promise is broken.";
     defence.variant.steps = {{.says = base::text("The attack of round ", replays_.size(),
                                                  " again: ", lab::labels_of(moves), '.'),
                               .points = {},
@@ -166,6 +172,7 @@ void RoundActivity::choose(std::size_t option) {
   if (!all[option].asks_more) return AnswerActivity::choose(all[option].variant);
   first_answer_ = spec().variants[all[option].variant].first_answer;
   highlighted_ = 0;
+  is_halfway_ = true;
   show_step();
 }
 
@@ -194,7 +201,10 @@ void RoundActivity::describe_attack(Card& card) const {
     card.finishes = card.waits = false;
     card.is_good = phase() == Phase::Over && !card.harms;
     card.finding = card.is_good ? "It fails against your protocol" : "";
-    card.verdict = card.harms ? "It still succeeds." : progress_.value_or("");
+    const std::string& reason = answer_card().variant().verdict;
+    card.verdict = card.harms                        ? "It still succeeds."
+                   : card.is_good && !reason.empty() ? reason
+                                                     : progress_.value_or("");
   } else if (offers_attack()) {
     card.button = "Attack my protocol";
     card.busy = progress_.has_value();
@@ -216,6 +226,10 @@ void RoundActivity::describe_attack(Card& card) const {
 void RoundActivity::describe_choice(Card& card) const {
   card.button.clear();
   card.verdict = first_answer_.empty() ? spec().control : spec().second_question;
+  if (is_halfway_) {
+    card.title = "You chose: " + first_answer_ + '.';
+    card.harms = false;
+  }
   for (const Option& one : options()) {
     const lab::AnswerVariant& option = spec().variants[one.variant];
     card.choices.push_back({has_failed(one) ? Card::Choice::Mark::Wrong : Card::Choice::Mark::None,

@@ -35,6 +35,7 @@ class RoundActivity : public AnswerActivity {
   // Whether the steps follow each other without the reader. If so, play_on() is called when one has been read.
   virtual bool plays_by_itself() const { return is_replaying_; }
   virtual void play_on();
+  bool is_halfway() const { return is_halfway_; }
   bool asks_second_question() const {
     return !first_answer_.empty() && phase() == Phase::Over && !answer_card().is_solved;
   }
@@ -63,6 +64,7 @@ class RoundActivity : public AnswerActivity {
   std::string first_answer_;                   // while the second question is asked
   std::vector<classroom::AnswerRun> replays_;  // of the variants after the first
   bool has_chosen_ = false;
+  bool is_halfway_ = false;  // the first question is answered, and nothing has played since
   bool is_replaying_ = false;
   double unread_s_ = 0;  // of the present step
 };

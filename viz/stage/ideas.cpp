@@ -27,11 +27,12 @@ bool shows_majorities(const Stage& stage) {
   return stage.at.size() >= 3 && stage.asks_for(lab::StageDetail::Majorities);
 }
 
-// Around the server, on the outside first.
-void label_server(Stage& stage, std::size_t member, const char* name, const char* text, Rgb color) {
+// Around the server, first on the side that faces away from `inside`.
+void label_server(Stage& stage, std::size_t member, Vec2 inside, const char* name, const char* text,
+                  Rgb color) {
   add_label(stage, {name, 0, stage.ui.semibold(stage.font, color), text}, {name, Priority::Tally},
             [&](Vec2 size) {
-              const Vec2 out = stage.at[member] - stage.area.center();
+              const Vec2 out = stage.at[member] - inside;
               std::array<Vec2, 8> ways{
                   {{1, 0}, {-1, 0}, {0, -1}, {0, 1}, {1, 0.7F}, {-1, 0.7F}, {1, -0.7F}, {-1, -0.7F}}};
               std::stable_sort(ways.begin(), ways.end(),
@@ -51,9 +52,11 @@ void label_server(Stage& stage, std::size_t member, const char* name, const char
 void lay_out_ideas(Stage& stage) {
   const Ui& ui = stage.ui;
   if (shows_majorities(stage)) {
-    label_server(stage, stage.at.size() / 2, "majorities.both", "in both", ui.theme().text);
-    label_server(stage, 0, "majorities.first", "a majority", colour_of_majority(stage, true));
-    label_server(stage, stage.at.size() - 1, "majorities.second", "another majority",
+    const Vec2 shared = stage.at[stage.at.size() / 2];
+    label_server(stage, stage.at.size() / 2, stage.area.center(), "majorities.both", "in both",
+                 ui.theme().text);
+    label_server(stage, 0, shared, "majorities.first", "a majority", colour_of_majority(stage, true));
+    label_server(stage, stage.at.size() - 1, shared, "majorities.second", "another majority",
                  colour_of_majority(stage, false));
   }
   const std::string& promise = stage.selection.guide.promise;
@@ -79,7 +82,7 @@ void draw_majorities(const Stage& stage) {
       const Vec2 way{std::cos(angle), std::sin(angle)};
       const auto is_behind = [&](Vec2 a, Vec2 b) { return dot_product(a, way) < dot_product(b, way); };
       hull.at(i) = im(*std::max_element(servers.begin(), servers.end(), is_behind) +
-                      way * (outer_radius(stage.radius) + (is_first ? 4.0F : 9.0F)));
+                      way * (outer_radius(stage.radius) + (is_first ? 0.0F : 3.0F)));
     }
     const Rgb color = colour_of_majority(stage, is_first);
     stage.ui.list()->AddConvexPolyFilled(hull.data(), kCorners, ink(color, 0.12F));

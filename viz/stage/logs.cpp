@@ -105,9 +105,10 @@ void draw_log_headings(const Frame& frame, const LogMatrix& matrix, const Member
   const auto has_values = [](const MemberView& member) {
     return !member.store.empty() || !member.harm.value.empty();
   };
+  // The rounds before terms are invented avoid the field's other words too.
+  const char* values = !frame.shows_terms ? "data" : matrix.values > 90 ? "state machine" : "state";
   if (matrix.values > 0 && std::any_of(frame.members.begin(), frame.members.end(), has_values))
-    draw_text(ui.list(), pen, {matrix.values_in({}).center().x, y},
-              matrix.values > 90 ? "state machine" : "state", Align::Center);
+    draw_text(ui.list(), pen, {matrix.values_in({}).center().x, y}, values, Align::Center);
   const float x = matrix.clip.right();
   if (matrix.commit > 0) draw_text(ui.list(), pen, {x + matrix.commit / 2, y}, "commit", Align::Center);
   if (matrix.progress == 0 || leader == nullptr) return;

@@ -189,8 +189,15 @@ Defence defend(const lab::Answer& answer, lab::AnswerVariant variant, sim::TimeU
     if (!board.has_won()) board.make(move, &teller);
   }
   append_actions(*variant.scenario, board);
-  return {std::move(variant), !board.has_won(),
-          teller.told().empty() ? at_us : teller.told().back().time_us};
+  Defence defence{std::move(variant), !board.has_won(),
+                  teller.told().empty() ? at_us : teller.told().back().time_us};
+  const sim::RequestList& requests = board.world().requests();
+  if (const std::size_t promise = answer.run->puzzle->promise; promise != 0 && promise <= requests.size()) {
+    const sim::Request& write = requests[promise - 1];
+    if (write.state != sim::RequestState::Committed)
+      defence.unconfirmed = write.key() + " = " + write.written();
+  }
+  return defence;
 }
 
 std::vector<std::string> false_claims(const lab::AnswerVariant& variant, const AnswerRun& run) {

@@ -39,6 +39,8 @@ struct Defence {
   lab::AnswerVariant variant;  // of `answer`, for run_of()
   bool holds = false;          // the goal is not reached
   sim::TimeUs end_us = 0;      // of the last consequence
+  std::string
+      unconfirmed{};  // the puzzle's promised write, as "x = 7", if the client is never told that it is saved
 };
 // Against the round's right option. Its steps are the puzzle's `stopped`. REQUIRES: play_attack() takes the moves.
 Defence against_repair(const lab::Answer& answer, const lab::Moves& moves);

@@ -125,8 +125,8 @@ TEST_SUITE("focus") {
         {"at": "210ms", "do": "put", "through": "S1", "key": "x", "value": "1"},
         {"at": "220ms", "do": "timeout", "node": "S2"},
         {"at": "300ms", "do": "put", "through": "S2", "key": "x", "value": "1"}, {"at": "400ms", "do": "heal_all"})");
-    run.play_until("x=1 at index 1 is overwritten on S1.");
-    EXPECT(run.captions.back().find("reads the same but is of term 2.") != std::string::npos);
+    run.play_until("is overwritten on S1");
+    EXPECT(run.captions.back().starts_with("x=1 at index 1 is overwritten on S1, by x=1 of term 2."));
   }
 
   TEST_CASE("an isolated server starts about one election a second, and the caption has its term") {

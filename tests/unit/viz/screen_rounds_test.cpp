@@ -185,6 +185,29 @@ TEST_SUITE("Invent Raft on the screen") {
     EXPECT(student.app().notice().starts_with("move 1: expected one of Time out S3, Reconnect S1"));
   }
 
+  TEST_CASE("a second question stands under the answer to the first, not under the loss") {
+    Asker student("?answer=invent-better-log&moves=heal.S1-timeout.S1");
+    student.push("card.choice.1");
+    EXPECT(student.card().title == "You chose: The one whose last entry has the higher term.");
+    EXPECT_FALSE(student.card().harms);
+    student.push("card.back");
+    EXPECT(student.card().harms);
+  }
+
+  TEST_CASE("a round that is about votes shows all of them after each move") {
+    Asker student("?answer=invent-terms&moves=crash.S1");
+    const std::string stage = student.words_in("stage");
+    EXPECT(stage.find("voted for S1") != stage.rfind("voted for S1"));
+  }
+
+  TEST_CASE("a round calls a write lost only when no running server has it") {
+    Asker student("?answer=invent-disk&moves=restart.S1-timeout.S3");
+    EXPECT(student.frame().members[0].entries.empty());
+    EXPECT(student.frame().members[0].harm.lost.empty());
+    student.go("?answer=invent-disk&moves=restart.S1-timeout.S3-put.S3");
+    EXPECT(student.frame().members[0].harm.lost.size() == 1);
+  }
+
   TEST_CASE("a rule is switched off as a challenge, whose link hides the attack") {
     std::string link;
     Host host;
@@ -295,13 +318,19 @@ The paper.
     Asker student("?answer=invent-attack&step=3", {1280, 800}, host);
     student.click("card.next");
     std::size_t failed = 0;
+    std::vector<std::string> reasons;
     for (int frames = 0; student.card().button == "Skip"; ++frames) {
       REQUIRE(frames < 400);
       const bool has_failed = student.card().is_good;
       student.draw(1, 0.25);
-      failed += student.card().is_good && !has_failed ? 1U : 0U;
+      if (!student.card().is_good || has_failed) continue;
+      ++failed;
+      if (student.card().verdict.starts_with("No client was told")) reasons.push_back(student.card().title);
     }
     EXPECT(failed == 10);
+    REQUIRE(reasons.size() == 2);
+    EXPECT(reasons[0].starts_with("The attack of round 2 "));
+    EXPECT(reasons[1].starts_with("The attack of round 9 "));
     EXPECT(student.card().busy);
     REQUIRE(request.starts_with(lab::kVerdictRequest));
     const auto asked = lab::parse_scenario("request", request.substr(lab::kVerdictRequest.size()));

@@ -258,14 +258,14 @@ Caption caption_of_overwrite(const Focus& focus, const Frame& frame) {
     if (is_one && now != nullptr && now->kind == lost->kind && now->text == lost->text) twin = now->term;
   }
   const Words index = digits(focus.index.value());
-  const Words where = " overwritten on " + list_of_servers(frame, focus.servers) + ".";
-  return {
-      is_one && lost != nullptr ? name_of_entry(*lost) + " at index " + index + " is" + where
-                                : "The log from index " + index + " on is" + where,
-      Words(was_committed ? "The" : "It was never committed, and the") + " leader of term " +
-          digits(focus.term.value()) + " has another entry there" +
-          (is_one && !twin.is_zero() ? ", which reads the same but is of term " + digits(twin.value()) + "."
-                                     : Words("."))};
+  const Words where =
+      " overwritten on " + list_of_servers(frame, focus.servers) +
+      (is_one && !twin.is_zero() ? ", by " + name_of_entry(*lost) + " of term " + digits(twin.value()) + "."
+                                 : Words("."));
+  return {is_one && lost != nullptr ? name_of_entry(*lost) + " at index " + index + " is" + where
+                                    : "The log from index " + index + " on is" + where,
+          Words(was_committed ? "The" : "It was never committed, and the") + " leader of term " +
+              digits(focus.term.value()) + " has another entry there."};
 }
 
 Caption caption_of_violation(const Focus& focus, const Frame& frame) {

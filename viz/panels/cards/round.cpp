@@ -12,9 +12,10 @@ namespace raftarium::viz {
 namespace {
 
 struct RoundProse : Prose {
-  std::uint64_t card = 0;      // id of the one that is shown
-  std::uint64_t revealed = 0;  // id of the last one for which the sheet has scrolled to a new line
-  std::string explained;       // id of the line whose reason is shown
+  std::uint64_t card = 0;              // id of the one that is shown
+  std::uint64_t revealed = 0;          // id of the last one for which the sheet has scrolled to a new line
+  const lab::Answer* round = nullptr;  // whose sheet is shown
+  std::string explained;               // id of the line whose reason is shown
   // The round explains its words itself, and the glossary would use those of later rounds.
   std::vector<const lab::Term*> known = [] {
     std::vector<const lab::Term*> all;
@@ -263,6 +264,10 @@ void draw_protocol(const DockRoom& room) {
   const float size = is_brief ? type::kLarge : size_in_round(ui) - (ui.narrow() ? 0 : 1.5F);
   std::uint64_t& revealed = ui.kept<RoundProse>().revealed;
   std::string& explained = ui.kept<RoundProse>().explained;
+  if (std::exchange(ui.kept<RoundProse>().round, card.answer) != card.answer) {
+    explained.clear();
+    ImGui::SetScrollY(0);
+  }
   const lab::ProtocolLine* before = nullptr;
   for (const lab::ProtocolLine& one : lines) {
     const bool is_new =
