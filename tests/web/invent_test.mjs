@@ -219,7 +219,7 @@ test('the ending switches a rule off, and a link hides the attack from a friend'
   assert.equal(search, `?answer=${round.id}&challenge=aGVhbC5TMS10aW1lb3V0LlMx`);
 
   const friend = await tools.open(search);
-  await showsTitle(friend, task);
+  await showsTitle(friend, `A friend dares you to ${round.turn.task}`);
   await awaitsMove(friend, 0);
   await friend.click('card.show');
   assert.match(await shownAttack(friend), /^The attack: Reconnect S1, Time out S1\./);

@@ -75,6 +75,7 @@ struct Card {
     std::size_t par;
     std::string show;  // label of the button that shows the solution
     bool has_failed = false;
+    bool is_playing = false;  // the consequences of a move
   };
   std::uint64_t id = 0;   // unique
   std::string part_of{};  // heading above the title; may be empty

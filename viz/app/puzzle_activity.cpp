@@ -191,6 +191,7 @@ void PuzzleActivity::show_step() {
   Guidance& guide = bench().selection().guide;
   guide.moves =
       !is_in_turn() ? std::nullopt : std::optional(waits_for_move() ? attack_.next : lab::Moves());
+  if (is_in_turn() && !waits_for_move()) bench().selection().stage.offers_for = {};
   RoundActivity::show_step();
 }
 
@@ -200,13 +201,17 @@ void PuzzleActivity::describe_turn(Card& card) const {
       Card::Turn{{attack_.moves.begin(), attack_.moves.begin() + static_cast<std::ptrdiff_t>(moves_seen())},
                  puzzle().par,
                  is_challenge_ && dare_.empty() ? "Let the search try" : "Show me"};
-  card.title = (is_challenge_ ? "One repair is switched off. Now " : "Your turn: ") + puzzle().task;
+  card.title = (!is_challenge_  ? "Your turn: "
+                : dare_.empty() ? "One repair is switched off. Now "
+                                : "A friend dares you to ") +
+               puzzle().task;
   card.verdict = steps[stop().step - (phase() == Phase::Running ? 1 : 0)].says;
   card.choices.clear();
   card.button.clear();
   card.waits = card.harms = false;
   if (plays_by_itself()) {
     card.turn->show = "Skip";
+    card.turn->is_playing = true;
   } else if (hint_) {
     card.verdict = "Hint: " + (*hint_ < puzzle().hints.size()
                                    ? puzzle().hints[*hint_]

@@ -110,7 +110,14 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
       report(must_fail ? "it must end" : "it must not end", R"( with "harm")");
     // A repair that lies in the scenario, such as more servers, cannot be applied to another run.
     const lab::AnswerVariant* right = spec.right_option();
-    if (!must_fail || right->changes.empty() || right->changes == variant.changes) return;
+    if (!must_fail || right->changes.empty()) return;
+    if (right->changes == variant.changes) {
+      const auto of_right = scenario_of_answer(answer, *right);
+      if (number != spec.usual && variant.acts.empty() && of_right &&
+          lab::setting_differences(of_right->cluster, run->scenario.cluster).empty())
+        report("it is marked wrong, but has the settings of the right option");
+      return;
+    }
     lab::AnswerVariant repaired = variant;
     repaired.changes = right->changes;
     if (const auto scenario = scenario_of_answer(answer, repaired))

@@ -179,11 +179,12 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVaria
     const std::size_t number = shown.ends.size() + 1;
     if (!step.rule.empty() && !lab::rule_named(step.rule)) return unknown_rule(step.rule);
     if (!play_answer_step(run, step, until_us)) return endless_step(step, number, world, until_us);
-    const auto is_missing = [&](const lab::StepPoint& point) {
-      return std::max(point.server, point.to).value() > world.members().size();
-    };
-    if (std::any_of(step.points.begin(), step.points.end(), is_missing))
-      return base::Error{base::text("step ", number, " points at a server that does not exist")};
+    for (const lab::StepPoint& point : step.points) {
+      if (const std::uint64_t server = std::max(point.server, point.to).value();
+          server > world.members().size())
+        return base::Error{
+            base::text("step ", number, " points at a server that does not exist: S", server)};
+    }
     StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us()});
     if (!world.events().empty()) end.event = world.moments();
     if (!end.event) run.run_until(end.time_us, {});

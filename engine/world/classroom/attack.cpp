@@ -179,6 +179,34 @@ bool search_from(const Board& board, base::FunctionRef<bool(const lab::Moves&, b
   });
 }
 
+base::Status search_lines(const Board& board, base::FunctionRef<bool(const lab::Moves&, bool wins)> visit) {
+  std::size_t lines = 0;
+  search_from(board, [&](const lab::Moves& moves, bool wins) {
+    return ++lines <= kMaxLines && visit(moves, wins);
+  });
+  if (lines > kMaxLines)
+    return base::Error{base::text("expected at most ", kMaxLines,
+                                  R"( lines of moves; shorten "solution", or allow less)")};
+  return {};
+}
+
+// The position with the right option, and the steps of `stopped`.
+lab::AnswerVariant repaired(const lab::Answer& answer, const Position& position) {
+  const lab::AnswerVariant& right = *answer.run->right_option();
+  lab::AnswerVariant variant = right;
+  variant.scenario = position.variant.scenario;
+  // The repair may lie in the scenario, such as more servers.
+  if (right.changes.empty() && right.scenario) {
+    variant.scenario = right.scenario;
+    keep_actions_until(*variant.scenario, position.at_us());
+  }
+  variant.acts = position.variant.acts;
+  variant.from_us = answer.run->puzzle->stopped_from_us.value_or(position.at_us());
+  variant.shared = 0;
+  variant.steps = answer.run->puzzle->stopped;
+  return variant;
+}
+
 Defence defend(const lab::Answer& answer, lab::AnswerVariant variant, sim::TimeUs at_us,
                const lab::Moves& moves) {
   const auto scenario = scenario_of_answer(answer, variant);
@@ -191,6 +219,9 @@ Defence defend(const lab::Answer& answer, lab::AnswerVariant variant, sim::TimeU
   append_actions(*variant.scenario, board);
   Defence defence{std::move(variant), !board.has_won(),
                   teller.told().empty() ? at_us : teller.told().back().time_us};
+  for (const sim::Violation& one : board.world().violations()) {
+    if (sim::does_harm(one.property)) defence.violation = one.why;
+  }
   const sim::RequestList& requests = board.world().requests();
   if (const std::size_t promise = answer.run->puzzle->promise; promise != 0 && promise <= requests.size()) {
     const sim::Request& write = requests[promise - 1];
@@ -200,11 +231,19 @@ Defence defend(const lab::Answer& answer, lab::AnswerVariant variant, sim::TimeU
   return defence;
 }
 
+// A comparison with a server that does not exist is false, so under "not" it would pass.
+void check_servers(const std::string& field, const lab::Predicate& predicate, const sim::World& world,
+                   std::vector<std::string>& problems) {
+  const auto again = lab::Predicate::parse(predicate.text(), world.members().size());
+  if (!again) problems.push_back(field + ": " + again.error().message);
+}
+
 std::vector<std::string> false_claims(const lab::AnswerVariant& variant, const AnswerRun& run) {
   std::vector<std::string> problems;
   for (std::size_t i = 0; i < run.ends.size(); ++i) {
     const lab::Timeline timeline = run.at_step(i);
     const lab::Predicate& claim = *variant.steps[i].holds;
+    check_servers(base::text("step ", i + 1, ", check"), claim, timeline.world(), problems);
     if (!claim.holds(timeline.world()))
       problems.push_back(base::text("at step ", i + 1, ", this is false: ", claim.text(), "; ",
                                     server_states(claim.text(), timeline.world())));
@@ -218,9 +257,41 @@ void check_defence(const lab::Answer& answer, const lab::Moves& moves, std::vect
     problems.push_back(base::text("after ", lab::labels_of(moves), ", ", words));
   };
   if (!defence.holds) return report("the goal is reached with the right option too");
+  if (!defence.violation.empty())
+    return report("the right option misses the goal, but is not safe: " + defence.violation);
   const auto run = run_of(answer, defence.variant);
   if (!run) return report("stopped: " + run.error().message);
   for (const std::string& problem : false_claims(defence.variant, *run)) report("stopped: " + problem);
+}
+
+// A repair may stop the lines that won before, and open a hole of its own.
+void check_other_lines(const lab::Answer& answer, std::vector<std::string>& problems) {
+  const Position position = position_of(answer).value();
+  const auto scenario = scenario_of_answer(answer, repaired(answer, position));
+  if (!scenario) return problems.push_back(scenario.error().message);
+  const base::Status searched = search_lines(
+      Board(*answer.run->puzzle, *scenario, position.at_us()), [&](const lab::Moves& moves, bool wins) {
+        if (wins)
+          problems.push_back("with the right option, another line reaches the goal: " +
+                             lab::labels_of(moves));
+        return !wins;
+      });
+  if (!searched) problems.push_back(searched.error().message);
+}
+
+void check_solution(const lab::Puzzle& puzzle, const Attack& solved, std::vector<std::string>& problems) {
+  const lab::Timeline end = solved.run.at_step(solved.run.ends.size() - 1);
+  const sim::World& world = end.world();
+  const std::string& goal = puzzle.goal.reached.text();
+  check_servers("goal.when", puzzle.goal.reached, world, problems);
+  for (std::size_t i = 0; i < puzzle.advice.size(); ++i)
+    check_servers(base::text("advice[", i, "].if"), puzzle.advice[i].holds, world, problems);
+  if (!solved.wins)
+    problems.push_back(base::text("the solution does not reach the goal: ", goal, "; at the end, ",
+                                  server_states(goal, world)));
+  if (puzzle.promise > world.requests().size())
+    problems.push_back(base::text("promise: expected one of the solution's ", world.requests().size(),
+                                  " requests, got ", puzzle.promise));
 }
 
 }  // namespace
@@ -243,7 +314,9 @@ base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& mo
     const lab::Moves possible = board.possible_moves();
     if (std::find(possible.begin(), possible.end(), move) == possible.end())
       return base::Error{base::text("move ", board.moves().size() + 1, ": expected ",
-                                    possible.empty() ? "no more" : "one of " + lab::labels_of(possible),
+                                    board.has_won()    ? "no more, because the goal is reached"
+                                    : possible.empty() ? "no more"
+                                                       : "one of " + lab::labels_of(possible),
                                     ", got ", move.label())};
     ConsequenceTeller teller(board.world(), attack.variant.hidden);
     board.make(move, &teller);
@@ -270,31 +343,12 @@ base::Status search_attacks(const lab::Answer& answer,
                             base::FunctionRef<bool(const lab::Moves&, bool wins)> visit) {
   const auto position = position_of(answer);
   if (!position) return position.error();
-  std::size_t lines = 0;
-  search_from(
-      Board(*answer.run->puzzle, position->run.scenario, position->at_us()),
-      [&](const lab::Moves& moves, bool wins) { return ++lines <= kMaxLines && visit(moves, wins); });
-  if (lines > kMaxLines)
-    return base::Error{base::text("expected at most ", kMaxLines,
-                                  R"( lines of moves; shorten "solution", or allow less)")};
-  return {};
+  return search_lines(Board(*answer.run->puzzle, position->run.scenario, position->at_us()), visit);
 }
 
 Defence against_repair(const lab::Answer& answer, const lab::Moves& moves) {
-  const lab::AnswerVariant& right = *answer.run->right_option();
   const Position position = position_of(answer).value();
-  lab::AnswerVariant variant = right;
-  variant.scenario = position.variant.scenario;
-  // The repair may lie in the scenario, such as more servers.
-  if (right.changes.empty() && right.scenario) {
-    variant.scenario = right.scenario;
-    keep_actions_until(*variant.scenario, position.at_us());
-  }
-  variant.acts = position.variant.acts;
-  variant.from_us = answer.run->puzzle->stopped_from_us.value_or(position.at_us());
-  variant.shared = 0;
-  variant.steps = answer.run->puzzle->stopped;
-  return defend(answer, std::move(variant), position.at_us(), moves);
+  return defend(answer, repaired(answer, position), position.at_us(), moves);
 }
 
 Defence against_settings(const lab::Answer& answer, const lab::Moves& moves, const std::string& settings) {
@@ -345,10 +399,15 @@ std::vector<std::string> check_setup(const lab::Answer& answer) {
 }
 
 std::vector<std::string> check_puzzle(const lab::Answer& answer) {
-  const auto solved = play_attack(answer, answer.run->puzzle->solution);
-  if (!solved) return {solved.error().message};
+  const lab::Puzzle& puzzle = *answer.run->puzzle;
+  if (const auto position = position_of(answer);
+      position &&
+      puzzle.goal.reached.holds(Board(puzzle, position->run.scenario, position->at_us()).world()))
+    return {"the goal holds before the first move: " + puzzle.goal.reached.text()};
+  const auto solved = play_attack(answer, puzzle.solution);
+  if (!solved) return {"solution: " + solved.error().message};
   std::vector<std::string> problems = check_setup(answer);
-  if (!solved->wins) problems.emplace_back("the solution does not reach the goal");
+  check_solution(puzzle, *solved, problems);
   std::size_t lines = 0;
   std::size_t winning = 0;
   const base::Status searched = search_attacks(answer, [&](const lab::Moves& moves, bool wins) {
@@ -358,6 +417,7 @@ std::vector<std::string> check_puzzle(const lab::Answer& answer) {
     return problems.size() < 3;
   });
   if (!searched) problems.push_back(searched.error().message);
+  if (problems.empty()) check_other_lines(answer, problems);
   if (problems.empty() && 2 * winning >= lines)
     problems.push_back(
         base::text("expected that most lines fail, but ", winning, " of ", lines, " reach the goal"));

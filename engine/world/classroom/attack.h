@@ -41,6 +41,7 @@ struct Defence {
   sim::TimeUs end_us = 0;      // of the last consequence
   std::string
       unconfirmed{};  // the puzzle's promised write, as "x = 7", if the client is never told that it is saved
+  std::string violation{};  // of safety, in a sentence; the goal need not cover it
 };
 // Against the round's right option. Its steps are the puzzle's `stopped`. REQUIRES: play_attack() takes the moves.
 Defence against_repair(const lab::Answer& answer, const lab::Moves& moves);

@@ -126,8 +126,9 @@ void ConsequenceTeller::tell_move(const lab::Move& move, const sim::World& world
                       " to ", name, '.');
   } else if (move.action == Kind::Restart) {
     const member::Member& member = world.member(move.server);
-    says = name + (member.running() && member.status().last_index.is_zero() ? " restarts with an empty log."
-                                                                            : " restarts.");
+    const bool lacks_writes =
+        member.running() && member.status().last_index.is_zero() && !world.requests().empty();
+    says = name + (lacks_writes ? " restarts with an empty log." : " restarts.");
   } else if (move.action == Kind::Drop) {
     says = base::text("The network loses what ", name, " has sent to ", world.name(move.to), '.');
   } else if (move.action != Kind::Timeout) {

@@ -22,8 +22,11 @@ std::vector<const lab::Answer*> rounds_with_turn() {
   return rounds;
 }
 
-// A round whose candidates need no votes. `turn` replaces the end of its turn.
-std::string mistakes_of_turn(const std::string& turn) {
+constexpr const char* kStillTwoLeaders =
+    R"("steps": [{ "until": "leaders == 2", "say": "Two.", "check": "leaders == 2" }])";
+
+// A round whose candidates need no votes. `turn` is the end of its turn, and `wrong` that of its wrong option.
+std::string mistakes_of_turn(const std::string& turn, const std::string& wrong = kStillTwoLeaders) {
   const auto chapter = lab::parse_chapter("mine.md", R"md(# Mine
 ## Who may lead?
 **Anybody.**
@@ -37,8 +40,8 @@ std::string mistakes_of_turn(const std::string& turn) {
 { "set": "wins_election=true", "harm": true,
   "steps": [{ "until": "leaders == 2", "say": "Two lead.", "check": "leaders == 2" }],
   "choice": { "label": "What now?", "options": [
-    { "value": "Nothing", "verdict": "So.", "harm": true,
-      "steps": [{ "until": "leaders == 2", "say": "Two.", "check": "leaders == 2" }] },
+    { "value": "Nothing", "verdict": "So.", "harm": true, )md" +
+                                                         wrong + R"md( },
     { "value": "Count", "verdict": "So.", "set": "wins_election=paper",
       "adds": [{ "id": "win", "for": "Candidate", "say": "Win." }],
       "steps": [{ "until": "S2.role == candidate", "say": "S2 waits.", "check": "leaders == 1" }] }] },
@@ -129,6 +132,14 @@ TEST_SUITE("the reader's turn") {
         {goal + allowed + R"(, "solution": ["crash S2"])", "move 1: expected one of Time out S2"},
         {goal + allowed + R"(, "solution": ["melt S2"])", R"(got "melt S2")"},
         {goal + allowed, R"(expected a "solution")"},
+        {goal + allowed + solution + R"(, "promise": 1)",
+         "promise: expected one of the solution's 0 requests, got 1"},
+        {goal + allowed + solution + R"(, "advice": [{ "if": "S9.term == 1", "says": "So." }])",
+         "advice[0].if: "},
+        {R"("goal": { "when": "leaders == 2 and not S7.minority", "says": "So." })" + allowed + solution,
+         "goal.when: "},
+        {R"("goal": { "when": "leaders == 1", "says": "So." })" + allowed + solution,
+         "the goal holds before the first move"},
         {goal + R"(, "allowed": { "wipe": 1 })" + solution, "wipe"},
         {R"("goal": { "when": "S2.minority and S2.term > 1", "says": "So." })" + allowed + solution,
          "with the right option too"}};
@@ -136,6 +147,35 @@ TEST_SUITE("the reader's turn") {
       const std::string mistakes = mistakes_of_turn(one.first);
       EXPECT_MESSAGE(mistakes.find(one.second) != mistakes.npos, one.first, " gives: ", mistakes);
     }
+  }
+
+  TEST_CASE("a repair that opens another hole is reported, and so is a wrong option that is the repair") {
+    const auto turn = [](const std::string& goal) {
+      return R"("allowed": { "isolate": 1, "timeout": 1 }, "solution": ["isolate S2", "timeout S2"], "goal": { "says": "So.", "when": ")" +
+             goal + R"(" })";
+    };
+    const std::string of_s2 = "leaders == 2 and S2.role == leader and S2.minority";
+    EXPECT(mistakes_of_turn(turn(of_s2)) == "");
+    const std::string other_hole =
+        mistakes_of_turn(turn("(" + of_s2 + ") or (S3.role == candidate and S3.minority)"));
+    EXPECT_MESSAGE(
+        other_hole.find("another line reaches the goal: Isolate S3, Time out S3") != other_hole.npos,
+        other_hole);
+    const std::string same = mistakes_of_turn(turn(of_s2), R"("set": "wins_election=paper",
+        "steps": [{ "until": "S2.role == candidate", "say": "It waits.", "check": "leaders == 1" }])");
+    EXPECT_MESSAGE(same.find("has the settings of the right option") != same.npos, same);
+  }
+
+  TEST_CASE("a repair that only evades the goal's wording is reported") {
+    lab::Answer round = *find_answer("invent-votes").answer;
+    lab::Puzzle puzzle = *round.run->puzzle;
+    puzzle.goal.reached = *lab::Predicate::parse("leaders == 2 and S3.vote == S5", 5);
+    round.run->puzzle = std::make_shared<const lab::Puzzle>(std::move(puzzle));
+    for (lab::AnswerVariant& option : round.run->variants) {
+      if (!option.adds.empty()) option.changes = "may_vote=votedFor == none";
+    }
+    const Defence defence = against_repair(round, round.run->puzzle->solution);
+    EXPECT((defence.holds && defence.violation.find("lead term 1") != std::string::npos));
   }
 
   TEST_CASE("a link has the moves, and refuses anything else") {

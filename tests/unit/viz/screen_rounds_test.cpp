@@ -194,6 +194,16 @@ TEST_SUITE("Invent Raft on the screen") {
     EXPECT(student.card().harms);
   }
 
+  TEST_CASE("Show me never appears where Next or Skip has just been") {
+    Asker student("?answer=invent-better-log");
+    const Rect next = student.region("card.next");
+    student.go("?answer=invent-better-log&moves=");
+    const Rect show = student.region("card.show");
+    make_move(student, *lab::parse_move("heal S1"));
+    REQUIRE(student.card().turn->is_playing);
+    EXPECT_FALSE((overlap(show, next) || overlap(show, student.region("card.show"))));
+  }
+
   TEST_CASE("a round that is about votes shows all of them after each move") {
     Asker student("?answer=invent-terms&moves=crash.S1");
     const std::string stage = student.words_in("stage");

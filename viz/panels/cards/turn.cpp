@@ -8,6 +8,7 @@ namespace {
 
 struct TurnKept {
   std::uint64_t listed = 0;  // id of the card that lists the possible moves
+  bool was_typed = false;    // the last move was made with the keyboard, which also gets the next
 };
 
 // Gives boxes their places from left to right, in as many lines as they need.
@@ -57,6 +58,7 @@ void lay_out_moves(const DockRoom& room, Column& column) {
       outline(ui.list(), box, ink(is_next ? theme.accent : theme.line), box.h / 2);
     }
     if (is_next) {
+      if (std::exchange(ui.kept<TurnKept>().was_typed, false)) ui.focus_on("card.move");
       const Item it = ui.item("card.move", box);
       ui.call("Choose move " + digits(i + 1) + " of " + digits(card.turn->par) + " from a list",
               listed == card.id);
@@ -73,9 +75,10 @@ void lay_out_moves(const DockRoom& room, Column& column) {
   flow.height = ui.narrow() ? kTouchTarget : 30;
   for (const lab::Move& move : possible) {
     const std::string label = move.label();
-    if (ui.button(flow.next(ui.button_width(label)),
-                  {"card.move." + Words(lab::to_link({move})), label, "", ""}))
-      room.commands.act(command_of(move));
+    const Words name = "card.move." + Words(lab::to_link({move}));
+    if (!ui.button(flow.next(ui.button_width(label)), {name, label, "", ""})) continue;
+    ui.kept<TurnKept>().was_typed = ui.has_focus(name);
+    room.commands.act(command_of(move));
   }
   flow.end_line();
   if (!was_listed && column.y > room.area.bottom())
@@ -85,7 +88,10 @@ void lay_out_moves(const DockRoom& room, Column& column) {
 void draw_turn_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row) {
   const auto press = [&](const char* name, const std::string& label, std::string_view widest,
                          cmd::CardButton which, bool is_enabled) {
-    const Rect box = row.cut_left(std::min(row.w, ui.button_width(widest) + (ui.narrow() ? 0.0F : 12.0F)));
+    const float width = std::min(row.w, ui.button_width(widest) + (ui.narrow() ? 0.0F : 12.0F));
+    // A late click on Next or Skip must not give the solution away.
+    const bool stands_apart = which == cmd::CardButton::Next && !card.turn->is_playing && !ui.narrow();
+    const Rect box = stands_apart ? row.cut_right(width) : row.cut_left(width);
     row.cut_left(std::min(row.w, 6.0F));
     const bool is_due = which == cmd::CardButton::Back && card.turn->has_failed;
     if (ui.button(box, {name, label, "", "", Icon::None,

@@ -229,7 +229,8 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
     run.variants.push_back(std::move(sequel));
   }
   if (right != 1 || options->size() < 2)
-    reader.complain("choice", R"(expected several "options", of which one has "adds")");
+    reader.complain("choice", base::text(R"(expected several "options", of which one has "adds", got )",
+                                         right, " with it"));
 }
 
 void read_puzzle_moves(BlockReader& reader, const json::Json& turn, Puzzle& puzzle) {
@@ -244,8 +245,9 @@ void read_puzzle_moves(BlockReader& reader, const json::Json& turn, Puzzle& puzz
   for (const std::string& text : read_words(reader, turn, "solution", Puzzle::kMaxMoves)) {
     const std::optional<Move> move = parse_move(text);
     move ? puzzle.solution.push_back(*move)
-         : reader.complain("solution",
-                           R"(expected moves such as "crash S1" or "drop S1 S2", got ")" + text + '"');
+         : reader.complain(
+               "solution",
+               R"(expected moves such as "crash S1", "put S1" or "drop S1 S2", got ")" + text + '"');
   }
   puzzle.par = puzzle.solution.size();
   if (!turn.contains("solution") || turn["solution"].empty())
@@ -285,7 +287,10 @@ void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run
     if (const auto holds = read_predicate(reader, one, path, "if", true, kAnyServers))
       puzzle.advice.push_back({*holds, reader.text(one, path, "says", kMaxWords, true)});
   }
-  const json::Json stopped = turn.value("stopped", json::Json());
+  if (!turn.contains("stopped"))
+    return reader.miss("turn", {"stopped"},
+                       R"(expected "stopped", with the steps that show the repair at work)");
+  const json::Json& stopped = turn["stopped"];
   if (!reader.is_object(stopped, "turn.stopped", {"from", "steps"})) return;
   puzzle.stopped_from_us = reader.time(stopped, "turn.stopped", "from", kMaxAnswerUs);
   add_answer_steps(reader, stopped, "turn.stopped", puzzle.stopped);
