@@ -9,4 +9,7 @@ if(TARGET raftarium-cluster)
   find_package(Threads REQUIRED)
   target_link_libraries(raftarium-example-bank PRIVATE Threads::Threads)
   target_compile_options(raftarium-example-bank PRIVATE -O0)
+  if(RAFTARIUM_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
+    target_compile_options(raftarium-example-bank PRIVATE -fno-sanitize=function)  # as for raftarium_cluster
+  endif()
 endif()
