@@ -331,7 +331,7 @@ Layout inventing(Vec2 window, bool reads, const Sight& sight) {
   if (!out.narrow && sight.answer)
     out.answer = rest.cut_right(std::floor(std::clamp(window.x * 0.28F, 320.0F, 480.0F)));
   out.card = lies(window) ? rest.cut_right(std::floor(window.x * 0.52F))
-             : out.narrow ? rest.cut_bottom(std::floor(std::clamp(rest.h * 0.55F, 300.0F, 430.0F)))
+             : out.narrow ? rest.cut_bottom(std::floor(std::clamp(rest.h * 0.55F, 300.0F, 390.0F)))
                           : rest.cut_bottom(std::floor(std::clamp(window.y * 0.335F, 268.0F, 340.0F)));
   out.step_bar = out.card.cut_bottom(kStepBar);
   if (sight.dock) out.dock = rest.cut_bottom(std::floor(rest.h * 0.36F));

@@ -30,8 +30,8 @@ bool shows_majorities(const Stage& stage) {
 // Around the server, first on the side that faces away from `inside`.
 void label_server(Stage& stage, std::size_t member, Vec2 inside, const char* name, const char* text,
                   Rgb color) {
-  add_label(stage, {name, 0, stage.ui.semibold(stage.font, color), text}, {name, Priority::Tally},
-            [&](Vec2 size) {
+  add_label(stage, {name, 0, stage.ui.semibold(stage.font, color), text, {}, ink(stage.ui.theme().ground)},
+            {name, Priority::Tally}, [&](Vec2 size) {
               const Vec2 out = stage.at[member] - inside;
               std::array<Vec2, 8> ways{
                   {{1, 0}, {-1, 0}, {0, -1}, {0, 1}, {1, 0.7F}, {-1, 0.7F}, {1, -0.7F}, {-1, -0.7F}}};

@@ -194,7 +194,8 @@ Words label_of_arrived(const Stage& stage, const DecisionMark& mark) {
   const bool is_late =
       (message.type == raft::MessageType::MsgVote || message.type == raft::MessageType::MsgPreVote) &&
       sender != nullptr && sender->process == Process::Running &&
-      sender->status.soft_state.role == raft::Role::Follower && stage.frame.player == raft::kNone;
+      sender->status.soft_state.role == raft::Role::Follower && stage.frame.player == raft::kNone &&
+      stage.frame.shows_terms;
   if (is_late) return label + (mark.is_ignored ? " (old election: ignored)" : " (old election)");
   const bool is_stale = mark.change && message.term < mark.change->before.hard_state.term;
   if (is_stale && !mark.is_ignored && !mark.mistake.empty() && !message.term.is_zero())

@@ -86,7 +86,8 @@ void add_moves(Stage& stage, raft::NodeId server, raft::NodeId to = raft::kNone)
       stage.offers.push_back(
           {"offer.drop." + digits(move.server.value()), Words(move.label()), command_of(move)});
   }
-  if (stage.offers.empty()) stage.offers.push_back({"offer.none", "No move here", std::nullopt, false});
+  const char* none = stage.selection.guide.moves->empty() ? "No move now" : "No move here";
+  if (stage.offers.empty()) stage.offers.push_back({"offer.none", none, std::nullopt, false});
 }
 
 // Returns where the thing is, or nullopt if it has gone.
@@ -154,6 +155,21 @@ float cost_of_covering(const Stage& stage, const Rect& box, Vec2 subject, float 
   return cost;
 }
 
+// A phone's rows leave no room beside a server, and the reader needs its log to choose a move.
+bool place_after_log(Stage& stage) {
+  OfferBar& bar = stage.kept.bar;
+  const MemberView* member = find_member(stage.frame, bar.subject.member);
+  if (!stage.ui.narrow() || !stage.rows || !stage.selection.guide.moves || member == nullptr) return false;
+  const float x = stage.matrix.x(member->status.last_index + 1) + 6;
+  const float y = stage.matrix.row_of(stage.index_of(member->id)).center().y;
+  for (bar.lines = 1; bar.lines <= stage.offers.size(); ++bar.lines) {
+    const Vec2 size = arrange_offers(stage, bar.lines);
+    bar.box = stage.placer.inside(box_around({x + size.x / 2, y}, size));
+    if (x + size.x <= stage.area.right()) return true;
+  }
+  return false;
+}
+
 // Towards the middle first, where nothing else has a fixed position.
 void place_bar(Stage& stage, Vec2 at) {
   constexpr std::array<Vec2, 10> kSides{{{0, 1},
@@ -215,7 +231,7 @@ void lay_out_offers(Stage& stage) {
   if (!stage.selection.guide.moves) stage.offers.push_back({"offer.more", "More …", std::nullopt});
   const OfferBar::View now{stage.area, stage.rows, view.zoom, view.pan};
   const bool follows = !is_opening && (bar.view != now || (bar.follows && !(*bar.follows == *at)));
-  if (is_opening || follows) place_bar(stage, *at);
+  if ((is_opening || follows) && !place_after_log(stage)) place_bar(stage, *at);
   bar.view = now;
   bar.follows = follows ? at : std::nullopt;
   arrange_offers(stage, bar.lines, bar.box.min());

@@ -113,8 +113,8 @@ void arrange_rows(Stage& stage) {
   matrix.heading = matrix.top - above - matrix.header / 2;
   scroll_rows(stage);
   const float heading_top = matrix.heading - stage.small / 2;
-  stage.placer.reserve({rest.x + matrix.margin, heading_top,
-                        matrix.x(matrix.last + 1) - rest.x - matrix.margin, stage.small});
+  const float heading_x = rest.x + matrix.margin - stage.small / 2;  // no label may seem to begin it
+  stage.placer.reserve({heading_x, heading_top, matrix.x(matrix.last + 1) - heading_x, stage.small});
   stage.placer.reserve({matrix.clip.right(), heading_top, matrix.progress + matrix.values, stage.small});
 
   const Gesture& gesture = stage.selection.stage.gesture;

@@ -204,6 +204,13 @@ TEST_SUITE("Invent Raft on the screen") {
     EXPECT_FALSE((overlap(show, next) || overlap(show, student.region("card.show"))));
   }
 
+  TEST_CASE("on a phone, a server's moves leave its log in sight") {
+    Asker student("?answer=invent-own-term&moves=", {390, 844});
+    student.click("member.5");
+    EXPECT_FALSE(overlap(student.region("offer.crash"), student.region("log.5.2")));
+    EXPECT_FALSE(overlap(student.region("offer.heal"), student.region("log.5.2")));
+  }
+
   TEST_CASE("a round that is about votes shows all of them after each move") {
     Asker student("?answer=invent-terms&moves=crash.S1");
     const std::string stage = student.words_in("stage");
