@@ -76,6 +76,7 @@ ROUND = "?answer=invent-better-log&moves=", (1100, 690)
 ROUND_OPENING = ["click member.1", "click offer.heal", "await card.made.1 card.move", "settle", "click member.1",
                  "await offer.timeout"]
 ROUND_CLICKS = ["offer.timeout", "card.choice.1", "card.choice.0", "card.next"]
+FRAME_S = 0.15  # with more frames, ImageMagick runs out of the memory that Debian's policy gives it
 
 # Its second animation, as arguments of `film`.
 ANIMATION = ["?answer=wal", "--rate", "10", "--size", "880x520", "--out", str(ROOT / "assets/docs/torn_write.gif")]
@@ -160,6 +161,7 @@ def take_round(program):
                 is_last = state["view"]["settled"] and not state["view"]["playing"] and not is_unfolding
                 file = f"{folder}/{len(frames)}.ppm"
                 subprocess.run(["import", "-window", "root", file], env=desktop.environment, check=True)
+                time.sleep(max(0.0, began + FRAME_S - time.monotonic()))
                 reading_s = 6 if "card.choice.0" in state["regions"] else 3.5
                 frames.extend(["-delay", str(round(100 * (reading_s if is_last else time.monotonic() - began))), file])
 
