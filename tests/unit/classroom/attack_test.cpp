@@ -151,7 +151,8 @@ TEST_SUITE("the reader's turn") {
 
   TEST_CASE("a repair that opens another hole is reported, and so is a wrong option that is the repair") {
     const auto turn = [](const std::string& goal) {
-      return R"("allowed": { "isolate": 1, "timeout": 1 }, "solution": ["isolate S2", "timeout S2"], "goal": { "says": "So.", "when": ")" +
+      return R"("allowed": { "isolate": 1, "timeout": 1 }, "solution": ["isolate S2", "timeout S2"],
+          "goal": { "says": "So.", "when": ")" +
              goal + R"(" })";
     };
     const std::string of_s2 = "leaders == 2 and S2.role == leader and S2.minority";
