@@ -17,6 +17,7 @@ const ending = parts[parts.indexOf(attack) + 1];
 const roundOf = (name) => rounds.find(({ id }) => id === name);
 const rightOf = (round) => round.choice.options.find(({ adds }) => adds);
 const wrongFirst = (round) => [...round.choice.options.filter(({ adds }) => !adds), rightOf(round)];
+const firstAnswersOf = (round) => [...new Set(round.choice.options.map(({ first, value }) => first ?? value))];
 const sentencesOf = ({ steps = [], then = undefined }) => [...steps, ...then?.steps ?? []].map(({ say }) => say);
 const wordsOf = (round, { first = '', value }) => (first ? [first, round.choice.second, value] : [value]);
 const phone = { viewport: { width: 390, height: 844 } };
@@ -79,7 +80,13 @@ const showsTitle = (lab, title) => lab.until(`the card says: ${title}`, ({ view,
 // The reader has won the turn. `press` is 'click' or 'tap'.
 async function repair(lab, round, press) {
   await showsTitle(lab, `You broke it. ${round.turn.goal.says}`);
-  await lab[press](`card.choice.${round.choice.options.indexOf(rightOf(round))}`);
+  const { options } = round.choice;
+  const right = rightOf(round);
+  await lab[press](`card.choice.${firstAnswersOf(round).indexOf(right.first ?? right.value)}`);
+  if (right.first) {
+    await showsTitle(lab, `You chose: ${right.first}.`);
+    await lab[press](`card.choice.${options.filter(({ first }) => first === right.first).indexOf(right)}`);
+  }
   for (const [at, says] of sentencesOf(round.turn.stopped).entries()) {
     if (at > 0) await lab[press]('card.next');
     await showsTitle(lab, says);
@@ -97,9 +104,9 @@ test('the whole story, with every wrong choice', async (tools) => {
     assert.equal((await unfolded(page)).at(-1), round.id);
     const section = await watchFailure(page, round);
     for (const { id, say } of round.adds ?? []) lines.set(id, say);
-    assert.deepEqual(await section.locator('.choice button').allTextContents(),
-      [...new Set(round.choice.options.map(({ first, value }) => first ?? value))]);
-    for (const option of wrongFirst(round)) {
+    assert.deepEqual(await section.locator('.choice button').allTextContents(), firstAnswersOf(round));
+    // Once the second question is asked, it stays.
+    for (const option of wrongFirst(round).sort((a, b) => Number('first' in a) - Number('first' in b))) {
       assert.equal((await unfolded(page)).at(-1), round.id);
       await section.locator('.protocol.before').waitFor();
       assert.deepEqual(await sheetOf(page), [...lines.values()].sort());
