@@ -33,13 +33,16 @@ bool has_applied(const DecisionMark* decision, const MemberView& member) {
   return decision != nullptr && decision->server == member.id && decision->gist.rule == raft::Rule::Apply;
 }
 
+bool gives_vote(const DecisionMark& mark) {
+  return mark.change && mark.change->after.hard_state.vote != raft::kNone &&
+         mark.change->after.hard_state.vote != mark.change->before.hard_state.vote;
+}
+
 // The earlier vote of a server that has just voted a second time in one term, or else kNone.
 raft::NodeId replaced_vote(const DecisionMark& mark) {
-  if (!mark.change) return raft::kNone;
+  if (!gives_vote(mark)) return raft::kNone;
   const auto& before = mark.change->before.hard_state;
-  const auto& after = mark.change->after.hard_state;
-  return before.term == after.term && after.vote != raft::kNone && after.vote != before.vote ? before.vote
-                                                                                             : raft::kNone;
+  return before.term == mark.change->after.hard_state.term ? before.vote : raft::kNone;
 }
 
 // The variables that the step depends on.
@@ -88,9 +91,7 @@ void add_decision(const CalloutContext& context, const MemberView& member, Passi
                                    server_name(context.frame, mark.change->after.hard_state.vote)});
   } else if (!mark.gist.tag.empty() && mark.is_current) {
     // "votes for S2" needs no "voted for S2" below it.
-    if (context.guide.round && mark.gist.rule == raft::Rule::Vote && mark.change &&
-        mark.change->before.hard_state.vote != mark.change->after.hard_state.vote &&
-        mark.change->after.hard_state.vote != raft::kNone)
+    if (context.guide.round && mark.gist.rule == raft::Rule::Vote && gives_vote(mark))
       std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Vote; });
     rows.push_back({Kind::Tag, Words(mark.gist.tag)});
   }

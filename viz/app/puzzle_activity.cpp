@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "classroom/course.h"
 #include "viz/drawing/text.h"
@@ -177,13 +178,12 @@ void PuzzleActivity::follow() {
   RoundActivity::follow();
   Guidance& guide = bench().selection().guide;
   guide.promise.clear();
-  const sim::RequestList& requests = timeline().world().requests();
+  const sim::Request* write = classroom::promised_write(puzzle(), timeline().world());
   const bool is_own_run =
       stop().variant == spec().usual || (attack_.wins && &answer_card().variant() == spec().right_option());
-  if (!is_own_run || puzzle().promise == 0 || puzzle().promise > requests.size()) return;
-  const sim::Request& write = requests[puzzle().promise - 1];
-  if (write.state == sim::RequestState::Committed)
-    guide.promise = write.key() + "=" + write.written() + " is saved";
+  if (!is_own_run || write == nullptr) return;
+  if (write->state == sim::RequestState::Committed)
+    guide.promise = write->key() + "=" + write->written() + " is saved";
   guide.is_promise_broken = has_won();
 }
 
@@ -236,13 +236,12 @@ Card PuzzleActivity::make_card() const {
   if (!asks_second_question()) card.back = "Undo";
   if (!is_challenge_) return card;
   card.choices.clear();
-  card.verdict =
-      base::text(searched_lines_ > 0 ? base::text("The search tried ", searched_lines_,
-                                                  searched_lines_ == 1 ? " sequence" : " sequences",
-                                                  " of moves, and found this attack: ")
-                                     : "The attack: ",
-                 lab::labels_of(attack_.moves),
-                 ". Dare a friend to find one. The link hides it until they press Show me.");
+  card.verdict = base::text(
+      searched_lines_ > 0 ? base::text("The search tried ", base::counted(searched_lines_, "sequence"),
+                                       " of moves, and found this attack: ")
+                          : "The attack: ",
+      lab::labels_of(attack_.moves),
+      ". Dare a friend to find one. The link hides it until they press Show me.");
   card.button = "Copy a challenge link";
   card.hint = "Another rule";
   return card;

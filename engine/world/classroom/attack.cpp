@@ -222,12 +222,9 @@ Defence defend(const lab::Answer& answer, lab::AnswerVariant variant, sim::TimeU
   for (const sim::Violation& one : board.world().violations()) {
     if (sim::does_harm(one.property)) defence.violation = one.why;
   }
-  const sim::RequestList& requests = board.world().requests();
-  if (const std::size_t promise = answer.run->puzzle->promise; promise != 0 && promise <= requests.size()) {
-    const sim::Request& write = requests[promise - 1];
-    if (write.state != sim::RequestState::Committed)
-      defence.unconfirmed = write.key() + " = " + write.written();
-  }
+  const sim::Request* write = promised_write(*answer.run->puzzle, board.world());
+  if (write != nullptr && write->state != sim::RequestState::Committed)
+    defence.unconfirmed = assignment_in_words(*write);
   return defence;
 }
 
@@ -295,6 +292,11 @@ void check_solution(const lab::Puzzle& puzzle, const Attack& solved, std::vector
 }
 
 }  // namespace
+
+const sim::Request* promised_write(const lab::Puzzle& puzzle, const sim::World& world) {
+  const sim::RequestList& requests = world.requests();
+  return puzzle.promise != 0 && puzzle.promise <= requests.size() ? &requests[puzzle.promise - 1] : nullptr;
+}
 
 base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& moves) {
   const lab::Puzzle& puzzle = *answer.run->puzzle;

@@ -40,13 +40,16 @@ struct Defence {
   bool holds = false;          // the goal is not reached
   sim::TimeUs end_us = 0;      // of the last consequence
   std::string
-      unconfirmed{};  // the puzzle's promised write, as "x = 7", if the client is never told that it is saved
+      unconfirmed{};        // the promised write, as "x = 7", if the client is never told that it is saved
   std::string violation{};  // of safety, in a sentence; the goal need not cover it
 };
 // Against the round's right option. Its steps are the puzzle's `stopped`. REQUIRES: play_attack() takes the moves.
 Defence against_repair(const lab::Answer& answer, const lab::Moves& moves);
 // Against the protocol that these settings make. It has no steps.
 Defence against_settings(const lab::Answer& answer, const lab::Moves& moves, const std::string& settings);
+
+// The request that the puzzle's `promise` names, or null if there is none yet.
+const sim::Request* promised_write(const lab::Puzzle& puzzle, const sim::World& world);
 
 // The round as a challenge: with the protocol that the chapter attacks at its end, but without this round's repair.
 // Returns nullopt if the round has no puzzle, or no attack follows it.

@@ -10,10 +10,6 @@
 namespace raftarium::classroom {
 namespace {
 
-std::string assignment_in_words(const sim::Request& request) {
-  return request.key() + " = " + request.written();
-}
-
 // "S1", "S1 and S2", "S1, S2 and S3"
 std::string subjects_of(const sim::World& world, std::vector<lab::StepPoint> points) {
   std::sort(points.begin(), points.end(),
@@ -25,6 +21,10 @@ std::string subjects_of(const sim::World& world, std::vector<lab::StepPoint> poi
 }
 
 }  // namespace
+
+std::string assignment_in_words(const sim::Request& request) {
+  return request.key() + " = " + request.written();
+}
 
 ConsequenceTeller::Seen ConsequenceTeller::look_at(const sim::World& world) {
   constexpr std::uint64_t kMaxEntries = 50;

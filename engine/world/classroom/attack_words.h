@@ -9,6 +9,8 @@
 
 namespace raftarium::classroom {
 
+std::string assignment_in_words(const sim::Request& request);  // "x = 7"
+
 struct Consequence {
   sim::TimeUs time_us = 0;  // after all events of that time
   std::string says;

@@ -211,6 +211,17 @@ TEST_SUITE("Invent Raft on the screen") {
     EXPECT_FALSE(overlap(student.region("offer.heal"), student.region("log.5.2")));
   }
 
+  TEST_CASE("after a move by keyboard, the focus waits at the next move") {
+    Asker student("?answer=invent-better-log&moves=");
+    for (const char* stop : {"card.move", "card.move.heal.S1"}) {
+      for (int tabs = 0; tabs < 10 && student.view("focus") != stop; ++tabs) student.key(ImGuiKey_Tab);
+      student.key(ImGuiKey_Enter);
+    }
+    watch_consequences(student);
+    REQUIRE(student.card().turn->made.size() == 1);
+    EXPECT(student.view("focus") == "card.move");
+  }
+
   TEST_CASE("a round that is about votes shows all of them after each move") {
     Asker student("?answer=invent-terms&moves=crash.S1");
     const std::string stage = student.words_in("stage");
