@@ -129,6 +129,15 @@ TEST_SUITE("focus") {
     EXPECT(run.captions.back().starts_with("x=1 at index 1 is overwritten on S1, by x=1 of term 2."));
   }
 
+  TEST_CASE("the summary of a load is still true when the load has ended") {
+    WatchedRun run(R"(, {"at": "200ms", "do": "load", "key": "k", "clients": 5, "count": 20})");
+    run.play_until("Clients have sent many requests.");
+    for (int frame = 0; frame < 30 * 30; ++frame) run.draw();
+    const Caption last = caption_for(run.draw(), nullptr, true);
+    EXPECT(kept(last.what + " " + last.why)
+               .starts_with("Clients have sent many requests. 20 sent, 0 waiting."));
+  }
+
   TEST_CASE("an isolated server starts about one election a second, and the caption has its term") {
     WatchedRun run(R"(, {"at": "200ms", "do": "isolate", "node": "S3"})");
     run.play_until("S3 keeps starting elections: terms 2 to 4.");

@@ -142,7 +142,8 @@ Caption caption_of_load(const Frame& frame) {
                 : "leads, and its commit index is " + digits(leader->status.hard_state.commit.value())) +
            ".";
   }
-  return {"The cluster is under load.", why};
+  // It stays until something else happens, so it must hold after the last request too.
+  return {"Clients have sent many requests.", why};
 }
 
 Words terms_since(const Focus& focus, const Frame& frame, const ServerSet& servers) {
