@@ -35,6 +35,10 @@ set(_raftarium_warm
   engine/tools/check/)
 list(JOIN _raftarium_warm "|" _raftarium_warm)
 
+# With RAFTARIUM_STRICT, the native release checks indexes and optionals in the screen and in all that it drives, so
+# that the random visits of CI notice a bad read without a second build. The simulator has its own random runs.
+set(_raftarium_asserted "viz/|engine/world/(lab|hunt|measure|tables|classroom|search)/")
+
 # raftarium_form_units(TARGET): call it once the target has all its sources and properties.
 function(raftarium_form_units target)
   get_target_property(is_unity ${target} UNITY_BUILD)
@@ -61,6 +65,9 @@ function(raftarium_form_units target)
         list(APPEND options ${RAFTARIUM_ONCE_FLAGS})
       elseif(path MATCHES "^(${_raftarium_warm})")
         list(APPEND options -O1)
+      endif()
+      if(RAFTARIUM_STRICT AND path MATCHES "^(${_raftarium_asserted})")
+        list(APPEND options -D_GLIBCXX_ASSERTIONS)
       endif()
     endif()
     string(MAKE_C_IDENTIFIER "part${options}" kind)
