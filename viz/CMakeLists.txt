@@ -33,7 +33,7 @@ raftarium_module(
     stage/disks.cpp stage/words.cpp
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/topbar.cpp panels/bars/transport.cpp
     panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp panels/cards/card_suggestions.cpp
-    panels/cards/round.cpp panels/cards/step_bar.cpp panels/cards/turn.cpp panels/cards/welcome.cpp
+    panels/cards/round.cpp panels/cards/step_bar.cpp panels/cards/puzzle.cpp panels/cards/welcome.cpp
     panels/compare/comparison.cpp panels/compare/side_by_side.cpp
     panels/dialogs/details.cpp
     panels/dialogs/fields.cpp panels/dialogs/file_prompt.cpp panels/dialogs/form.cpp panels/dialogs/help.cpp
@@ -60,7 +60,7 @@ raftarium_module(
     experiment/experiment_view.cpp experiment/losses_panel.cpp experiment/question_list.cpp experiment/study.cpp
     log_editor/answers_panel.cpp log_editor/grid_panel.cpp log_editor/log_editor.cpp log_editor/paste_report.cpp
     log_editor/table_draft.cpp log_editor/table_exercise.cpp
-    app/activity.cpp app/answer_activity.cpp app/answer_runner.cpp app/round_activity.cpp app/puzzle_activity.cpp
+    app/activity.cpp app/answer_activity.cpp app/answer_runner.cpp app/answer_rounds.cpp app/round_card.cpp
     app/app.cpp app/assigned_scenario_activity.cpp app/chapter_checker.cpp
     app/catalog.cpp app/comparer.cpp app/counterexample_activity.cpp app/dispatcher.cpp app/document.cpp
     app/exercise_activity.cpp app/exercising.cpp app/first_play.cpp app/free_play.cpp app/game_activity.cpp

@@ -209,27 +209,17 @@ test('on a phone, a turn is played by touch: a line fails, and Undo allows anoth
   await repair(lab, round, 'tap');
 });
 
-test('the ending switches a rule off, and a link hides the attack from a friend', async (tools) => {
+test('the ending leads to a turn, and a challenge\'s link hides the attack from a friend', async (tools) => {
   const round = roundOf('invent-better-log');
-  const task = `One repair is switched off. Now ${round.turn.task}`;
   const page = await openStory(tools, {}, `#${ending.id}`);
-  await page.addInitScript(() => Object.defineProperty(navigator, 'clipboard',
-    { value: { writeText: async (text) => { document.body.dataset.copied = text; } } }));
   const lab = await followToLaboratory(tools, page, page.getByRole('link', { name: 'The up-to-date rule' }));
-  await showsTitle(lab, task);
-  await lab.click('card.show');
-  const shownAttack = (one) => one.until('the attack has won', ({ view }) =>
-    view.card.button === 'Copy a challenge link' && view.card.verdict);
-  assert.match(await shownAttack(lab), /^The search tried \d+ sequences? of moves, .*: Reconnect S1, Time out S1\./);
-  await lab.click('card.next');
-  const { search } = new URL(await page.locator('body[data-copied]').getAttribute('data-copied'));
-  assert.equal(search, `?answer=${round.id}&challenge=aGVhbC5TMS10aW1lb3V0LlMx`);
+  await showsTitle(lab, `Your turn: ${round.turn.task}`);
 
-  const friend = await tools.open(search);
+  const friend = await tools.open(`?answer=${round.id}&challenge=aGVhbC5TMS10aW1lb3V0LlMx`);
   await showsTitle(friend, `A friend dares you to ${round.turn.task}`);
   await awaitsMove(friend, 0);
   await friend.click('card.show');
-  assert.match(await shownAttack(friend), /^The attack: Reconnect S1, Time out S1\./);
+  await showsTitle(friend, round.turn.goal.says);
 });
 
 test('without JavaScript it is an essay with every sentence, and the wrong options first', async (tools) => {

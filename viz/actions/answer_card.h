@@ -9,11 +9,11 @@
 namespace raftarium::viz {
 
 struct AnswerCard : classroom::AnswerPlace {
-  classroom::AnswerPosition position{};                 // where its player is, or was left
-  std::size_t steps_seen = 0;                           // of this variant
-  bool is_solved = false;                               // a round's right option has been played
-  std::shared_ptr<const classroom::Reading> reading{};  // null if it is read in the course
-  std::shared_ptr<const lab::AnswerRunSpec> own_run{};  // with the reader's moves; null: the answer's
+  classroom::AnswerPosition position{};                    // where its player is, or was left
+  std::size_t steps_seen = 0;                              // of this variant
+  bool is_solved = false;                                  // a round's right option has been played
+  std::shared_ptr<const classroom::Reading> reading{};     // null if it is read in the course
+  std::shared_ptr<const lab::AnswerRunSpec> played_run{};  // PlayedAnswer::spec; null until it has played
   const lab::Answer* linked_from = nullptr;  // the course's answer whose text has led to this round
 
   bool is_built_in() const { return reading == nullptr || reading->own == nullptr; }
@@ -24,7 +24,7 @@ struct AnswerCard : classroom::AnswerPlace {
   }
 
   // These REQUIRE that the answer has a run.
-  const lab::AnswerRunSpec& spec() const { return own_run != nullptr ? *own_run : *answer->run; }
+  const lab::AnswerRunSpec& spec() const { return played_run != nullptr ? *played_run : *answer->run; }
   const lab::AnswerVariant& variant() const { return spec().variants[position.variant]; }
   // Whether the sheet "Your protocol" has a line.
   bool has_protocol() const { return !spec().protocol.empty() || (is_solved && spec().has_choice); }

@@ -70,10 +70,9 @@ struct Card {
     bool applies = true;
   };
   // The reader's turn in a round. It has its own buttons.
-  struct Turn {
+  struct Puzzle {
     lab::Moves made;
     std::size_t par;
-    std::string show;  // label of the button that shows the solution
     bool has_failed = false;
     bool is_playing = false;  // the consequences of a move
   };
@@ -124,7 +123,7 @@ struct Card {
   std::size_t steps = 0;
   bool harms = false;     // the step shows what goes wrong without a rule
   bool finishes = false;  // the main button leaves the answer
-  std::optional<Turn> turn{};
+  std::optional<Puzzle> puzzle{};
 };
 
 struct Chrome {

@@ -114,7 +114,7 @@ using ViewCommand = std::variant<ShowView, SetQuestion, SetTable, TakeLogs, Play
 // These need no open cluster.
 struct OpenScenario { std::string name; };
 struct OpenExperiment { std::string name; };
-struct OpenAnswer { std::string id; bool as_challenge = false; };
+struct OpenAnswer { std::string id; bool at_puzzle = false; };
 struct OpenCourseItem { classroom::CourseItem item; bool on_first_path; };
 struct OpenLesson { std::string name; };
 struct OpenExercise { std::string name; bool asks_for_id = true; };

@@ -90,6 +90,14 @@ class Activity : public FrameFilter {
   virtual std::string position_in_link() const {
     return step() > 0 ? "&step=" + std::to_string(step() + 1) : "";
   }
+  // The same in a link for somebody else, and a sentence about where it leads.
+  struct SharedPosition {
+    std::string query;
+    std::string remark;
+  };
+  virtual SharedPosition position_to_share() const {
+    return {position_in_link(), step() > 0 ? "It opens step " + std::to_string(step() + 1) + '.' : ""};
+  }
 
  protected:
   Workbench& bench() const { return bench_; }

@@ -25,44 +25,26 @@ Activity::Task AnswerActivity::task() const {
 void AnswerActivity::begin() {
   had_rows_ = bench().selection().stage.rows;
   bench().playback().set_speed(kAutoSpeed);
-  open_run(card_.position.variant);
+  open_run();
   presents_ = bench().selection().presenting;
+  if (played_) return approach(position().step ? Arrival::AtOnce : Arrival::Plays);
   // A class gets the question before its answer.
-  if (run_.ends.empty())
-    return presents_ && card_.answer->question.ends_with('?') ? enter(Phase::Ready) : arrive();
-  if (card_.position.step) return skip_to(*card_.position.step);
-  if (spec().is_round() && stop().variant == spec().usual) return wait_at_start();
-  run_to(classroom::first_stop(spec(), stop().variant));
+  if (presents_ && card_.answer->question.ends_with('?')) return enter(Phase::Ready);
+  arrive();
 }
 
 void AnswerActivity::end() {
+  if (search_progress_) host_.search("");
   StepPlayer::end();
   bench().selection().stage.rows = had_rows_;
 }
 
-classroom::AnswerRun AnswerActivity::run_of_variant(std::size_t variant) const {
-  return classroom::run_of(*card_.answer, variant).value();
-}
-
-void AnswerActivity::set_own_run(std::shared_ptr<const lab::AnswerRunSpec> run,
-                                 std::optional<lab::Moves> moves) {
-  card_.own_run = std::move(run);
-  card_.position.moves = std::move(moves);
-  is_outdated_ = true;
-}
-
-bool AnswerActivity::is_open(std::size_t variant) const {
-  return variant == stop().variant && phase() != Phase::Detour && !is_outdated_;
-}
-
 // Also takes back what the user has done.
-void AnswerActivity::open_run(std::size_t variant) {
-  const bool has_run = card_.answer->run.has_value();
-  if (std::exchange(card_.position.variant, variant) != variant) card_.steps_seen = 0;
-  if (has_run) run_ = run_of_variant(variant);
-  is_outdated_ = false;
-  bench().load(has_run ? (card_.is_built_in() ? card_.answer->id : card_.reading->name) : kNewClusterName,
-               has_run ? run_.scenario : new_cluster(), !has_run);
+void AnswerActivity::open_run() {
+  bench().load(!played_              ? kNewClusterName
+               : card_.is_built_in() ? card_.answer->id
+                                     : card_.reading->name,
+               played_ ? played_->run.scenario : new_cluster(), !played_);
   bench().notices().dismiss();  // a run may have dangerous settings on purpose
   Selection& selection = bench().selection();
   selection.clear();
@@ -70,30 +52,60 @@ void AnswerActivity::open_run(std::size_t variant) {
   selection.dock.high = false;  // a phone begins with the run, not the text
   selection.guide.mode = Guidance::Mode::Answer;
   bench().sight() = Sight::nothing();
-  if (has_run) arrange_for_answer(spec(), variant, selection);
+  if (played_) arrange_for_answer(spec(), stop().variant, selection);
 }
 
-void AnswerActivity::wait_at_start() {
-  open_run(spec().usual);
-  timeline().seek_time(run_.from_us);
-  at_ = 0;
-  enter(Phase::Ready);
+void AnswerActivity::go(classroom::AnswerPosition to, Arrival arrival) {
+  const bool is_same_run = to.variant == position().variant && to.moves == position().moves && to.step;
+  if (is_same_run) {
+    played_->position = std::move(to);
+  } else if (auto played = classroom::play_answer(*card_.answer, std::move(to))) {
+    played_ = std::move(*played);
+  } else {
+    bench().playback().pause();
+    return bench().say(played.error().message, true);
+  }
+  if (!is_same_run || phase() == Phase::Detour) open_run();
+  approach(arrival);
 }
 
-void AnswerActivity::run_to(classroom::AnswerStop to) {
-  if (!is_open(to.variant)) open_run(to.variant);
+void AnswerActivity::go(classroom::AnswerStop to, Arrival arrival) {
+  // The steps after a puzzle's opening are those of the puzzle.
+  if (played_->attack) played_->position.moves = played_->attack->moves;
+  classroom::AnswerPosition next = position();
+  next.variant = to.variant;
+  next.step = to.step;
+  next.hint.reset();
+  go(std::move(next), arrival);
+}
+
+// Brings the open run to the position.
+void AnswerActivity::approach(Arrival arrival) {
+  const classroom::AnswerRun& run = played_->run;
+  if (played_->is_at_opening()) {
+    timeline().seek_time(run.from_us);
+    return enter(Phase::Ready);
+  }
+  if (!position().step) played_->position.step = classroom::first_stop(spec(), stop().variant).step;
+  played_->check_invariants();
+  if (arrival == Arrival::AtOnce) {
+    classroom::seek_step_end(timeline(), target());
+    return arrive();
+  }
   classroom::seek_step_end(timeline(),
-                           to.step == 0 ? classroom::StepEnd{run_.from_us} : run_.ends[to.step - 1]);
-  at_ = to.step;
+                           step() == 0 ? classroom::StepEnd{run.from_us} : run.ends[step() - 1]);
   enter(Phase::Running);
 }
 
-void AnswerActivity::stand_at(classroom::AnswerStop at) {
-  if (run_.ends.empty()) return;
-  if (!is_open(at.variant)) open_run(at.variant);
-  at_ = std::min(at.step, run_.ends.size() - 1);
-  classroom::seek_step_end(timeline(), target());
-  arrive();
+void AnswerActivity::skip_to(std::size_t step) {
+  if (played_)
+    go(classroom::AnswerStop{stop().variant, std::min(step, played_->run.ends.size() - 1)},
+       Arrival::AtOnce);
+}
+
+double AnswerActivity::longest_step_s() const {
+  constexpr double kConsequenceS = 1.2;
+  return scene() == RoundScene::Consequences ? kConsequenceS : kLongestStepS;
 }
 
 // A remote cannot move a slider.
@@ -104,13 +116,14 @@ classroom::NextMove AnswerActivity::next_move() const {
 
 void AnswerActivity::arrive() {
   using Kind = classroom::NextMove::Kind;
-  const Kind next = run_.ends.empty() ? Kind::Finish : next_move().kind;
+  const Kind next = played_ ? next_move().kind : Kind::Finish;
   if (next == Kind::Finish && card_.is_built_in()) work_.note_followed(item().key());
   if (next == Kind::Finish && card_.reading != nullptr &&
       card_.reading->after(*card_.answer).answer == nullptr)
     work_.note_followed(card_.reading->name);
   card_.is_solved = next == Kind::Finish;
-  if (!run_.ends.empty()) select_for_step(card_.variant().steps[at_], bench().selection());
+  if (played_) select_for_step(played_->variant().steps[step()], bench().selection());
+  if (is_round()) arrive_in_round();
   enter(next == Kind::Play ? Phase::Stopped : Phase::Over);
 }
 
@@ -138,19 +151,19 @@ Card AnswerActivity::make_card() const {
   if (phase() == Phase::Detour) {
     card.title = "This run is now yours.";
     const bool has_script =
-        std::any_of(run_.scenario.actions.begin(), run_.scenario.actions.end(),
+        std::any_of(played_->run.scenario.actions.begin(), played_->run.scenario.actions.end(),
                     [&](const lab::Action& action) { return action.at_us > since().time_us; });
     card.verdict =
         has_script ? "The steps no longer describe it, but their scripted faults and requests still happen."
                    : "The steps no longer describe it. Keep playing, or go back.";
     card.button = "Back to the steps";
-  } else if (!run_.ends.empty()) {
-    card.step = at_;
-    card.steps = run_.ends.size();
-    card.progress = base::text(at_ + 1, " of ", card.steps);
-    card.title = card_.variant().steps[at_].says;
+  } else if (played_) {
+    card.step = step();
+    card.steps = played_->run.ends.size();
+    card.progress = base::text(step() + 1, " of ", card.steps);
+    card.title = played_->variant().steps[step()].says;
     card.waits = phase() == Phase::Running;
-    card.harms = card_.variant().harms && at_ + 1 == card.steps && !card.waits;
+    card.harms = played_->variant().harms && step() + 1 == card.steps && !card.waits;
     card.hint = text::kOnceMore;
     if (classroom::stop_before(spec(), stop())) card.back = text::kCardBack;
     if (phase() == Phase::Stopped) {
@@ -160,22 +173,42 @@ Card AnswerActivity::make_card() const {
   } else if (phase() == Phase::Ready) {
     card.button = "Show the answer";
   }
+  if (!scene()) return card;
+  const bool is_playing = phase() == Phase::Running;
+  describe_round(*card_.answer, *played_,
+                 {is_playing, is_playing ? !bench().playback().playing() : is_holding_,
+                  bench().selection().presenting ? std::optional(highlighted_) : std::nullopt,
+                  offers_search(), search_progress_, verdict_},
+                 card);
   return card;
 }
 
 void AnswerActivity::show_step() {
-  card_.position.step = at_;
-  card_.steps_seen = std::max(card_.steps_seen, at_ + 1);
-  bench().selection().answer = std::make_shared<const AnswerCard>(card_);
+  if (played_) {
+    if (card_.position.variant != stop().variant) card_.steps_seen = 0;
+    card_.position = position();
+    card_.played_run = played_->spec;
+  }
+  card_.steps_seen = std::max(card_.steps_seen, step() + 1);
+  Selection& selection = bench().selection();
+  selection.answer = std::make_shared<const AnswerCard>(card_);
+  selection.guide.moves.reset();
+  if (scene() == RoundScene::AwaitsMove) {
+    selection.guide.moves = played_->attack->next;
+  } else if (scene() && (is_in_puzzle(*scene()) || has_won())) {
+    selection.guide.moves.emplace();
+    selection.stage.offers_for = {};
+  }
   bench().source().invalidate();  // for trim()
   bench().show(make_card());
 }
 
 void AnswerActivity::next() {
   watch_user();
-  if (phase() == Phase::Ready) return run_.ends.empty() ? arrive() : run_to(stop());
-  if (phase() == Phase::Stopped) return run_to(next_move().to);
-  if (phase() != Phase::Over) return stand_at(stop());
+  if (next_in_round()) return;
+  if (phase() == Phase::Ready) return played_ ? go(stop(), Arrival::Plays) : arrive();
+  if (phase() == Phase::Stopped) return go(next_move().to, Arrival::Plays);
+  if (phase() != Phase::Over) return go(position(), Arrival::AtOnce);
   if (card_.is_solved) finish();
 }
 
@@ -187,22 +220,29 @@ void AnswerActivity::finish() {
   if (card_.reading == nullptr) return continue_course(item());
   if (const lab::Answer* next = card_.reading->after(*card_.answer).answer)
     return bench().steer(cmd::OpenAnswer{next->id});
-  bench().chrome().set ? void(navigator().open_next_task(card_.reading->name))
-                       : bench().open_popup("course");
+  if (!bench().chrome().set) return bench().open_popup("course");
+  navigator().open_next_task(card_.reading->name);
 }
 
 void AnswerActivity::back() {
-  if (run_.ends.empty()) return;
-  stand_at(phase() == Phase::Detour ? stop() : classroom::stop_before(spec(), stop()).value_or(stop()));
+  if (!played_ || back_in_round()) return;
+  if (phase() == Phase::Detour) return go(position(), Arrival::AtOnce);
+  go(classroom::stop_before(spec(), stop()).value_or(stop()), Arrival::AtOnce);
 }
 
 void AnswerActivity::previous_moment() {
+  if (presents_ && scene() == RoundScene::Question) {
+    highlighted_ = (highlighted_ + 1) % played_->options().size();
+    return show_step();
+  }
   if (!presents_ || phase() == Phase::Detour) return back();
-  if (run_.ends.empty() || phase() == Phase::Ready) return open_previous();
-  if (spec().is_round()) return back();
-  if (stop().variant != spec().usual && at_ <= card_.variant().shared)
-    return stand_at({spec().usual, spec().variants[spec().usual].steps.size() - 1});
-  at_ == 0 ? open_previous() : back();
+  if (!played_ || phase() == Phase::Ready) return open_previous();
+  if (is_round()) return back();
+  if (stop().variant != spec().usual && step() <= played_->variant().shared)
+    return go(classroom::AnswerStop{spec().usual, spec().variants[spec().usual].steps.size() - 1},
+              Arrival::AtOnce);
+  if (step() == 0) return open_previous();
+  back();
 }
 
 void AnswerActivity::open_previous() {
@@ -215,66 +255,83 @@ void AnswerActivity::open_previous() {
 }
 
 void AnswerActivity::hint() {
-  if (!run_.ends.empty()) run_to(classroom::first_stop(spec(), stop().variant));
+  if (played_ && !hint_in_round()) go(classroom::first_stop(spec(), stop().variant), Arrival::Plays);
 }
 
-void AnswerActivity::choose(std::size_t variant) {
-  if (run_.ends.empty() || variant >= spec().variants.size()) return;
-  if (variant == stop().variant && !spec().has_choice) return;
-  const std::size_t unseen = phase() == Phase::Running ? at_ : at_ + 1;
-  run_to(classroom::stop_after_choosing(spec(), {stop().variant, unseen}, variant));
+void AnswerActivity::choose(std::size_t number) {
+  if (is_round()) return choose_option(number);
+  if (!played_ || number >= spec().variants.size() || number == stop().variant) return;
+  const std::size_t unseen = step() + (phase() == Phase::Running ? 0 : 1);
+  go(classroom::stop_after_choosing(spec(), {stop().variant, unseen}, number), Arrival::Plays);
 }
 
 void AnswerActivity::acted(const sim::Command& /*command*/, bool /*on_new_branch*/) {
-  if (run_.ends.empty() || phase() == Phase::Detour) return;
+  if (!played_ || phase() == Phase::Detour) return;
   bench().playback().play();  // so that the reader sees what follows
   enter(Phase::Detour);
 }
 
 void AnswerActivity::reverted() {
-  if (phase() == Phase::Detour && timeline().journal().empty()) skip_to(at_);
+  if (phase() == Phase::Detour && timeline().journal().empty()) go(position(), Arrival::AtOnce);
 }
 
 void AnswerActivity::watch_user() {
-  if (!run_.ends.empty() && phase() != Phase::Detour && !is_on_course()) enter(Phase::Detour);
+  if (played_ && phase() != Phase::Detour && !is_on_course()) enter(Phase::Detour);
 }
 
 void AnswerActivity::begin_picture(double real_s) {
+  watch_user();
+  if (scene() == RoundScene::Consequences && phase() == Phase::Stopped) play_consequences(real_s);
   if (phase() == Phase::Over && bench().playback().playing()) {
     bench().playback().pause();
-    hint();
+    // In a puzzle, Play would give a hint away.
+    if (!bench().selection().guide.moves) hint();
   }
   StepPlayer::begin_picture(real_s);
 }
 
 void AnswerActivity::follow() {
   StepPlayer::follow();
+  if (is_round()) show_promise();
   const bool presents = bench().selection().presenting;
   if (std::exchange(presents_, presents) == presents) return;
-  run_.ends.empty() || phase() == Phase::Stopped || phase() == Phase::Over ? arrive() : show_step();
+  if (!played_ || phase() == Phase::Stopped || phase() == Phase::Over) return arrive();
+  show_step();
 }
 
 void AnswerActivity::trim(Frame& frame) const {
   frame.scenario_description.clear();
-  if (at_ < run_.ends.size() && (phase() == Phase::Stopped || phase() == Phase::Over))
-    mark_answer_step(card_.variant().steps[at_], frame);
+  if (played_ && (phase() == Phase::Stopped || phase() == Phase::Over))
+    mark_answer_step(played_->variant().steps[step()], frame);
   if (phase() == Phase::Ready) frame.decision.reset();
   const auto& hidden = bench().selection().guide.round;
-  if (hidden) hide_uninvented(*hidden, frame);
-  // A screen reader would tell the rules of later rounds.
-  if (hidden && phase() != Phase::Detour) frame.story.clear();
+  if (!hidden) return;
+  hide_uninvented(*hidden, frame);
+  // A screen reader would announce the scenario's title, which names the failure, and tell the rules of later rounds.
+  frame.scenario_title = card_.answer->question;
+  if (phase() != Phase::Detour) frame.story.clear();
+}
+
+std::string AnswerActivity::link_to(const classroom::AnswerPosition& position) const {
+  const bool is_first = card_.reading == nullptr || card_.reading->answers.front().answer == card_.answer;
+  const bool is_at_start = !played_ || (stop() == classroom::AnswerStop{spec().usual, 0} && !is_round());
+  return (is_first ? "" : "&answer=" + card_.answer->id) +
+         (is_at_start ? "" : classroom::to_link(*card_.answer, position));
 }
 
 std::string AnswerActivity::position_in_link() const {
-  const bool is_at_start = run_.ends.empty() || phase() == Phase::Ready ||
-                           (stop() == classroom::AnswerStop{spec().usual, 0} && !spec().is_round());
-  return answer_in_link() +
-         (is_at_start ? "" : classroom::to_link(*card_.answer, {card_.position.variant, at_}));
+  return link_to(played_ ? position() : classroom::AnswerPosition());
 }
 
-std::string AnswerActivity::answer_in_link() const {
-  const bool is_first = card_.reading == nullptr || card_.reading->answers.front().answer == card_.answer;
-  return is_first ? "" : "&answer=" + card_.answer->id;
+// Somebody else has not solved the puzzle, seen a hint or tried an option.
+Activity::SharedPosition AnswerActivity::position_to_share() const {
+  if (!played_) return StepPlayer::position_to_share();
+  SharedPosition shared = StepPlayer::position_to_share();
+  shared.query = link_to({position().variant, position().step, position().moves, position().friends_moves});
+  if (position().moves && stop().variant == spec().usual && step() >= played_->prepared_step())
+    shared.remark =
+        position().moves->empty() ? "It opens this turn." : "It opens this turn after your moves.";
+  return shared;
 }
 
 }  // namespace raftarium::viz

@@ -1,39 +1,49 @@
 #pragma once
-// AnswerActivity: the user reads an answer, and watches its run step by step. classroom/answer_moves.h has the rules.
+// AnswerActivity: the user reads an answer, and watches its run step by step, or plays a round.
+//
+// Its state is one classroom::AnswerPosition. Each button makes another position, and go() opens that as it would from a
+// link. answer_rounds.cpp has the buttons of rounds, and round_card.h their card.
 
 #include <cstddef>
-#include <memory>
 #include <optional>
 #include <string>
 
-#include "classroom/answer_moves.h"
+#include "classroom/played_answer.h"
 #include "viz/actions/answer_card.h"
+#include "viz/app/host.h"
+#include "viz/app/round_card.h"
 #include "viz/app/step_player.h"
 #include "viz/app/student_work.h"
 
 namespace raftarium::viz {
 
-class AnswerActivity : public StepPlayer {
+class AnswerActivity final : public StepPlayer {
  public:
-  // REQUIRES: its runs can be played: a test has done so, or classroom::own_reading().
-  AnswerActivity(Workbench& bench, StudentWork& work, const AnswerCard& card)
-      : StepPlayer(bench), work_(work), card_(card) {}
+  // `played`: the answer at the position to begin with; nullopt if it is only text.
+  AnswerActivity(Workbench& bench, StudentWork& work, const Host& host, AnswerCard card,
+                 std::optional<classroom::PlayedAnswer> played)
+      : StepPlayer(bench), work_(work), host_(host), card_(std::move(card)), played_(std::move(played)) {}
 
   Task task() const override;
   void begin() override;
   void end() override;
 
-  void next() override;
-  void back() override;
+  void next() override;  // in a puzzle, it shows the solution
+  void back() override;  // and this takes back a move
   // A presenter's remote stays at the last step, instead of opening the table of contents.
   void next_moment() override;
-  // It also goes back to the run with the rule, and to the question before.
+  // It also goes back to the run with the rule, and to the question before. At a round's question, it moves the
+  // highlight, and "next" plays that option.
   void previous_moment() override;
+  bool takes_remote() override;
   void leave() override { bench().steer(cmd::OpenLaboratory{}); }
-  void hint() override;                       // plays the run again, from its first step
-  void choose(std::size_t variant) override;  // with the switch or the slider
+  void hint() override;  // outside of a puzzle, it plays the run again
+  void choose(
+      std::size_t number) override;  // a position of the switch or the slider, or a button of a question
+  bool takes_command(const sim::Command& command) override;
   void acted(const sim::Command& command, bool on_new_branch) override;
   void reverted() override;
+  void searched(const std::string& report, bool done) override;
 
   void begin_picture(double real_s) override;
   void follow() override;
@@ -42,46 +52,66 @@ class AnswerActivity : public StepPlayer {
   void trim(Frame& frame) const override;
 
   bool shares_cluster() const override { return false; }
-  std::size_t step() const override { return at_; }
-  void skip_to(std::size_t step) override { stand_at({stop().variant, step}); }
+  std::size_t step() const override { return played_ ? played_->stop().step : 0; }
+  void skip_to(std::size_t step) override;
   std::string position_in_link() const override;
+  SharedPosition position_to_share() const override;
 
- protected:
-  const AnswerCard& answer_card() const { return card_; }
-  StudentWork& work() const { return work_; }
-  // These REQUIRE that the answer has a run.
-  const lab::AnswerRunSpec& spec() const { return card_.spec(); }
-  virtual classroom::AnswerRun run_of_variant(std::size_t variant) const;
-  // Replaces spec(). Call run_to() or stand_at() next.
-  void set_own_run(std::shared_ptr<const lab::AnswerRunSpec> run, std::optional<lab::Moves> moves = {});
-  classroom::NextMove next_move() const;
-  void run_to(classroom::AnswerStop to);
-  void stand_at(classroom::AnswerStop at);
-  void wait_at_start();
+ private:
+  enum class Arrival : std::uint8_t { Plays, AtOnce };
 
-  classroom::AnswerStop stop() const { return {card_.position.variant, at_}; }
-  std::string answer_in_link() const;  // empty unless its reading has another one first
-  virtual Card make_card() const;
+  classroom::CourseItem item() const { return {classroom::CourseItem::Kind::Answer, card_.answer->id}; }
+  bool is_round() const { return played_ && played_->spec->is_round(); }
+  void open_run();
+  Card make_card() const;
+  std::string link_to(const classroom::AnswerPosition& position) const;
+  const char* label_of_finish() const;
+  void finish();
+  void open_previous();
   void arrive() override;
   void show_step() override;
   void watch_user() override;
 
- private:
-  classroom::CourseItem item() const { return {classroom::CourseItem::Kind::Answer, card_.answer->id}; }
-  classroom::StepEnd target() const override { return run_.ends[at_]; }
-  void open_run(std::size_t variant);
-  bool is_open(std::size_t variant) const;
-  const char* label_of_finish() const;
-  void finish();
-  void open_previous();
+  // The rest REQUIRES that the answer has a run.
+  const lab::AnswerRunSpec& spec() const { return *played_->spec; }
+  const classroom::AnswerPosition& position() const { return played_->position; }
+  classroom::AnswerStop stop() const { return played_->stop(); }
+  classroom::StepEnd target() const override { return played_->run.ends[stop().step]; }
+  double longest_step_s() const override;
+  classroom::NextMove next_move() const;
+  // Stays, and says why, if a teacher's run cannot be played.
+  void go(classroom::AnswerPosition to, Arrival arrival);
+  void go(classroom::AnswerStop to, Arrival arrival);
+  void approach(Arrival arrival);
+
+  // answer_rounds.cpp. The functions that return a bool say whether they have dealt with the button.
+  std::optional<RoundScene> scene() const;  // nullopt outside of a round, and in a detour
+  bool has_won() const;
+  bool offers_search() const;
+  bool next_in_round();
+  bool back_in_round();
+  bool hint_in_round();
+  void choose_option(std::size_t number);
+  void arrive_in_round();
+  void go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from);
+  void show_solution();
+  void play_consequences(double real_s);
+  void show_promise();
 
   StudentWork& work_;
+  const Host& host_;
   AnswerCard card_;
-  bool had_rows_ = false;     // the user's own arrangement
-  classroom::AnswerRun run_;  // has no steps if the answer is only text
-  bool is_outdated_ = false;  // run_ is of another spec()
-  std::size_t at_ = 0;
+  std::optional<classroom::PlayedAnswer> played_;
+  bool had_rows_ = false;  // the user's own arrangement
   bool presents_ = false;  // when the card was made
+
+  // Of a round. They are not part of its position.
+  std::size_t highlighted_ = 0;  // index in PlayedAnswer::options()
+  std::size_t hints_seen_ = 0;
+  double unread_s_ = 0;      // of the present caption
+  bool is_holding_ = false;  // that caption, until the reader presses Play again
+  std::optional<std::string> search_progress_;
+  std::optional<lab::RuleVerdict> verdict_;
 };
 
 }  // namespace raftarium::viz

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "viz/app/puzzle_activity.h"
+#include "viz/app/answer_activity.h"
 
 namespace raftarium::viz {
 namespace {
@@ -20,74 +20,69 @@ bool has_room_for_answer(const Workbench& bench) {
 
 bool is_round(const lab::Answer& answer) { return answer.run && answer.run->is_round(); }
 
-// Returns nullopt if there is no turn, and for a link to one of the chapter's own steps.
-std::optional<lab::Answer> puzzle_to_play(const AnswerCard& card) {
-  const lab::Answer& answer = *card.answer;
-  const classroom::AnswerPosition& position = card.position;
-  if (!answer.run || !answer.run->puzzle ||
-      (!position.moves && (position.step || position.variant != answer.run->usual)))
-    return std::nullopt;
-  std::optional<lab::Answer> played =
-      position.is_challenge ? classroom::as_challenge(*card.chapter, answer) : answer;
-  return played && classroom::play_attack(*played, {}) ? played : std::nullopt;
-}
-
 AnswerCard card_at_start(const classroom::AnswerPlace& place) {
   return {place, {place.answer->run ? place.answer->run->usual : 0}};
 }
 
 }  // namespace
 
-void AnswerRunner::play(const AnswerCard& card) {
+base::Status AnswerRunner::play(const AnswerCard& card) {
+  std::optional<classroom::PlayedAnswer> played;
+  base::Status mistake;
+  if (card.answer->run) {
+    auto found = classroom::play_answer(*card.answer, card.position);
+    if (!found) mistake = found.error();
+    classroom::AnswerPosition start = card_at_start(card).position;
+    if (!found && card.position.moves)
+      found = classroom::play_answer(*card.answer,
+                                     {start.variant, {}, lab::Moves(), card.position.friends_moves});
+    if (!found && card.position != start) found = classroom::play_answer(*card.answer, start);
+    if (!found) return base::Error{classroom::name_in_errors(*card.answer) + ": " + found.error().message};
+    played = std::move(*found);
+  }
   work_.recall();
   sessions_.leave();
   sessions_.set_place({});
   if (card.reading == nullptr && card.chapter == &classroom::invent_raft()) work_.set_follows_path(true);
-  if (std::optional<lab::Answer> puzzle = puzzle_to_play(card)) {
-    bench_.begin(std::make_unique<PuzzleActivity>(bench_, work_, host_, card, std::move(*puzzle)));
-  } else {
-    bench_.begin(is_round(*card.answer) ? std::make_unique<RoundActivity>(bench_, work_, host_, card)
-                                        : std::make_unique<AnswerActivity>(bench_, work_, card));
-    if (card.position.is_challenge)
-      bench_.say("link: challenge: no finished protocol follows this round", true);
-  }
+  bench_.begin(std::make_unique<AnswerActivity>(bench_, work_, host_, card, std::move(played)));
+  bench_.notices().report(mistake);
   sessions_.announce();
   bench_.refresh();
+  return {};
 }
 
 base::Status AnswerRunner::open(const std::string& id, const lab::LinkParts& link) {
   const classroom::AnswerPlace place = classroom::find_answer(id);
   if (place.answer == nullptr) return classroom::unknown_answer(id);
-  play_as_linked(card_at_start(place), link);
-  return {};
+  return play_as_linked(card_at_start(place), link);
 }
 
 base::Status AnswerRunner::open(classroom::Reading reading, const lab::LinkParts& link) {
   const auto place = reading.answer_in(link);
   AnswerCard card = card_at_start(place ? *place : reading.answers.front());
   card.reading = std::make_shared<const classroom::Reading>(std::move(reading));
-  play_as_linked(std::move(card), place ? link : lab::LinkParts{});
+  base::Status opened = play_as_linked(std::move(card), place ? link : lab::LinkParts{});
   if (!place) bench_.say("link: " + place.error().message, true);
-  return {};
+  return opened;
 }
 
-void AnswerRunner::play_as_linked(AnswerCard card, const lab::LinkParts& link) {
+base::Status AnswerRunner::play_as_linked(AnswerCard card, const lab::LinkParts& link) {
   const auto position = classroom::position_in_link(*card.answer, link);
   if (position) card.position = *position;
   if (!card.position.step && !is_round(*card.answer) && (host_.reduced_motion || link.has("paused")))
     card.position.step = 0;
-  play(card);
+  base::Status opened = play(card);
   if (!position) bench_.say(position.error().message, true);
+  return opened;
 }
 
-base::Status AnswerRunner::ask(const std::string& id, bool as_challenge) {
-  const lab::LinkParts link{as_challenge ? "challenge=" : "", {}};
+base::Status AnswerRunner::ask(const std::string& id, bool at_puzzle) {
+  const lab::LinkParts link{at_puzzle ? "moves=" : "", {}};
   if (const auto shown = bench_.selection().answer;
       shown && shown->reading && shown->reading->find(id).answer != nullptr) {
     AnswerCard card = card_at_start(shown->reading->find(id));
     card.reading = shown->reading;
-    play_as_linked(std::move(card), link);
-    return {};
+    return play_as_linked(std::move(card), link);
   }
   const lab::Answer* answer = classroom::find_answer(id).answer;
   const bool has_own_run = bench_.selection().guide.mode != Guidance::Mode::FirstPlay;
@@ -96,10 +91,9 @@ base::Status AnswerRunner::ask(const std::string& id, bool as_challenge) {
       bench_.selection().guide.is_answer() && shown->chapter != &classroom::invent_raft()) {
     AnswerCard card = card_at_start(classroom::find_answer(id));
     card.linked_from = shown->answer;
-    play_as_linked(std::move(card), link);
-    return {};
+    return play_as_linked(std::move(card), link);
   }
-  if (answer == nullptr || as_challenge || !has_room_for_answer(bench_) ||
+  if (answer == nullptr || at_puzzle || !has_room_for_answer(bench_) ||
       (!bench_.is_led() && (answer->run || !has_own_run)))
     return open(id, link);
   bench_.playback().pause();
@@ -171,7 +165,7 @@ void AnswerRunner::carry_out(const cmd::AnswerCommand& command) {
         bench_.notices().report(show(answer->id));
       },
       [&](const cmd::WatchAnswer&) {
-        if (card != nullptr) play(*card);
+        if (card != nullptr) bench_.notices().report(play(*card));
       },
       [&](const cmd::OpenLaboratory& open) {
         if (card != nullptr) open_laboratory(*card, open.at_code);

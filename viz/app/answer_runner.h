@@ -22,7 +22,7 @@ class AnswerRunner {
   base::Status open(classroom::Reading reading, const lab::LinkParts& link);
   // The same, but a lesson or an exercise stays open, with the answer's text beside it. So does the user's own cluster
   // if the answer has no run.
-  base::Status ask(const std::string& id, bool as_challenge = false);
+  base::Status ask(const std::string& id, bool at_puzzle = false);
   // Shows only its text, beside the open cluster.
   base::Status show(const std::string& id);
   void open_in_course(const cmd::OpenCourseItem& command);
@@ -30,8 +30,9 @@ class AnswerRunner {
   void carry_out(const cmd::AnswerCommand& command);
 
  private:
-  void play(const AnswerCard& card);
-  void play_as_linked(AnswerCard card, const lab::LinkParts& link);
+  // Begins as near to the card's position as it can. The error says why not even the answer's start can be played.
+  base::Status play(const AnswerCard& card);
+  base::Status play_as_linked(AnswerCard card, const lab::LinkParts& link);
   void open_laboratory(const AnswerCard& card, bool at_code);
 
   const Host& host_;

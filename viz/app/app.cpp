@@ -149,6 +149,7 @@ void App::draw_laboratory(double real_s) {
   }
   rules_.advance();
   verdicts_.follow();
+  checker_.follow();
   bench_.advance(real_s);
   if (bench_.has_cluster()) views_.follow();
   const bool is_of_runs = is_about_runs(bench_.view());

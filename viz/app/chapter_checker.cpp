@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "classroom/library.h"
 #include "classroom/reading.h"
+#include "viz/app/activity.h"
 
 namespace raftarium::viz {
 namespace {
@@ -19,13 +20,14 @@ constexpr std::string_view kCheckFailed = "FAILED\n";
 }  // namespace
 
 // A request has a line with the file's name, and then its text.
-std::string answer_check(std::string_view request) {
+std::string answer_check(std::string_view request, std::function<bool()> is_wanted) {
   const std::size_t end = request.find('\n');
   const std::string file(request.substr(0, end));
   auto chapter = lab::parse_chapter(file, request.substr(end + 1));
   if (!chapter) return chapter.error().message;
   chapter->name = classroom::stem(file);  // as in its link
-  const std::vector<std::string> problems = classroom::check(*chapter);
+  const std::vector<std::string> problems = classroom::check(
+      *chapter, classroom::EventBudget(classroom::EventBudget::kMaxEvents, std::move(is_wanted)));
   std::string result(problems.empty() ? kCheckPassed : kCheckFailed);
   for (const std::string& problem : problems) result += base::printable(problem) + '\n';
   for (const std::string& warning : classroom::warnings_of(*chapter))
@@ -37,7 +39,24 @@ void ChapterChecker::check(const classroom::OwnTask& chapter, bool is_file) {
   if (!host_.check) return;
   if (std::exchange(known_[chapter.name].text, chapter.text) == chapter.text && !is_file) return;
   queue_.push_back({chapter, is_file});
+  open_task_.reset();
   if (queue_.size() == 1) begin_first();
+}
+
+void ChapterChecker::follow() {
+  if (queue_.empty()) return;
+  const std::string task = bench_.activity().task().name;
+  if (!open_task_) open_task_ = task;
+  if (task == *open_task_) return;
+  host_.check("");
+  std::string unchecked;
+  for (const Request& request : std::exchange(queue_, {})) {
+    known_.erase(request.chapter.name);
+    if (request.is_file) unchecked = base::one_line(request.chapter.name);
+  }
+  report_.clear();
+  has_failure_ = false;
+  if (!unchecked.empty()) bench_.say(unchecked + ".md was closed before its check had ended.", false);
 }
 
 void ChapterChecker::begin_first() const {

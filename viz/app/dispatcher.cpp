@@ -149,7 +149,7 @@ void Dispatcher::open(const cmd::Opening& command) {
       [&](const cmd::OpenExperiment& open) {
         notices.report(to_.views.open_experiment(open.name, open.name));
       },
-      [&](const cmd::OpenAnswer& open) { notices.report(to_.answers.ask(open.id, open.as_challenge)); },
+      [&](const cmd::OpenAnswer& open) { notices.report(to_.answers.ask(open.id, open.at_puzzle)); },
       [&](const cmd::OpenCourseItem& open) { to_.answers.open_in_course(open); },
       [&](const cmd::OpenLesson& open) { notices.report(to_.tasks.open_lesson(open.name)); },
       [&](const cmd::OpenExercise& open) {

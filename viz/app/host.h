@@ -54,7 +54,8 @@ struct Host {
   // Ends the search that runs, and begins this one in the background unless it is empty (hunt::search_goal). The host
   // passes its reports to App::searched().
   std::function<void(const std::string& request)> search;
-  // Runs answer_check() (chapter_checker.h) in the background, and passes its result to App::checked().
+  // Runs answer_check() (chapter_checker.h) in the background, and passes its result to App::checked(). An empty
+  // request ends the check that runs, without a result.
   std::function<void(const std::string& request)> check;
   std::shared_ptr<Runner> runner;  // plays the runs of experiments; may be null
   // Called with an experiment's figures when its runs have ended, and with an empty text while there are none to show.

@@ -112,11 +112,16 @@ void LessonActivity::skip_to(std::size_t step) {
     bench().seek(0);  // ends the slow way to the end of the recording
     timeline().run_until(own_->recording->at_us);
   }
+  classroom::EventBudget budget;
   for (open_cluster(); at_ < step; ++at_) {
     do_acts();
-    classroom::run_step(timeline(), now());
+    if (!classroom::run_step(timeline(), now(), budget).reached && budget.is_spent()) break;
   }
   begin_step();
+  if (at_ < step) {
+    enter(Phase::Detour);
+    bench().say("This lesson is too long to skip to that step: " + budget.refusal() + '.', true);
+  }
   navigator().keep_session();
 }
 
@@ -283,7 +288,8 @@ bool LessonActivity::foresee(std::int64_t patience_us) {
   lab::Timeline copy(std::move(so_far));
   copy.seek_event(timeline().event_count());
   if (copy.now_us() < timeline().now_us()) copy.run_until(timeline().now_us());
-  run_ = classroom::run_step(copy, now(), patience_us);
+  classroom::EventBudget budget;
+  run_ = classroom::run_step(copy, now(), budget, patience_us);
   return run_.reached;
 }
 

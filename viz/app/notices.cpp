@@ -39,16 +39,18 @@ void Notices::show_report(std::string title, std::string text) {
 }
 
 void Notices::copy(const std::function<void(const std::string&)>& host, const std::string& text,
-                   std::string what, std::string remark) {
+                   std::string what, std::string remark, std::string opens) {
   dismiss();
   copy_subject_ = std::move(what);
   copy_remark_ = std::move(remark);
+  copy_opens_ = std::move(opens);
   host ? host(text) : copied(false);
 }
 
 void Notices::copied(bool succeeded) {
   say(copy_subject_ + (succeeded ? " copied." : " not copied: the clipboard is not available.") +
-          (copy_remark_.empty() ? "" : " " + copy_remark_),
+          (copy_remark_.empty() ? "" : " " + copy_remark_) +
+          (succeeded && !copy_opens_.empty() ? " " + copy_opens_ : ""),
       !succeeded);
 }
 

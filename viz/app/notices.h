@@ -26,9 +26,9 @@ class Notices {
   // Opens the pop-up, whatever the text's length.
   void show_report(std::string title, std::string text);
   // Gives `text` to Host::share or Host::copy. The notice waits for copied(): "Link copied.", where `what` is "Link",
-  // and then the `remark`.
+  // and then the `remark`, and what it `opens` if it was copied.
   void copy(const std::function<void(const std::string&)>& host, const std::string& text, std::string what,
-            std::string remark = {});
+            std::string remark = {}, std::string opens = {});
   void copied(bool succeeded);
   void dismiss();
   void advance(double real_s);
@@ -47,6 +47,7 @@ class Notices {
   std::optional<Notice> covered_;  // nullopt unless progress is shown
   std::string copy_subject_;       // arguments of the last copy()
   std::string copy_remark_;
+  std::string copy_opens_;
 };
 
 }  // namespace raftarium::viz

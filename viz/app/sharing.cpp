@@ -40,18 +40,17 @@ base::Result<std::string> Sharing::link_of_task(bool is_address) const {
   const std::optional<TaskSet>& set = bench_.chrome().set;
   const auto brings = imported_.link_to(task.name, set);
   if (!brings) return brings.error();
-  return base::text('?', task.kind, '=', base::query_encoded(task.name),
-                    bench_.activity().position_in_link(),
-                    set && !is_address ? "&" + to_link(*set).substr(1) : "", *brings);
+  return base::text(
+      '?', task.kind, '=', base::query_encoded(task.name),
+      is_address ? bench_.activity().position_in_link() : bench_.activity().position_to_share().query,
+      set && !is_address ? "&" + to_link(*set).substr(1) : "", *brings);
 }
 
 void Sharing::share_task() {
   const auto link = link_of_task(false);
   if (!link) return bench_.say(link.error().message, true);
-  std::string remark = bench_.is_exercising() ? text::kSharedWithoutWork : "";
-  if (const std::size_t step = bench_.activity().step(); step > 0)
-    remark = base::text("It opens step ", step + 1, '.');
-  bench_.notices().copy(host_.share, *link, "Link", remark);
+  bench_.notices().copy(host_.share, *link, "Link", bench_.is_exercising() ? text::kSharedWithoutWork : "",
+                        bench_.activity().position_to_share().remark);
 }
 
 // Refuses a task when it is chosen, and not only when the teacher has finished.
@@ -68,7 +67,7 @@ void Sharing::share_task_set() {
   if (!host_.share || set.names.empty()) return;
   const auto brings = imported_.link_to(set.names);
   if (!brings) return bench_.say(brings.error().message, true);
-  bench_.notices().copy(host_.share, to_link(set) + *brings, "Link", "It opens this assignment.");
+  bench_.notices().copy(host_.share, to_link(set) + *brings, "Link", "", "It opens this assignment.");
 }
 
 // A built-in scenario without manual acts needs only its name, its version and the time. Any other link contains the

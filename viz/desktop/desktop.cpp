@@ -122,7 +122,7 @@ class Desktop {
       window_.set_title(documents_.title());
       list_recent();
       if (const auto found = searcher_.take()) app_.searched(found->text, found->done);
-      if (const auto found = checker_.take()) app_.checked(found->text);
+      if (const auto found = checker_.take(); found && found->done) app_.checked(found->text);
     };
     hooks.when_idle = [this] { return documents_.reload_lesson(); };
     if (!options_.automation.empty()) hooks.tell_state = [this] { write_automation(); };
@@ -270,8 +270,9 @@ class Desktop {
   std::uint64_t listed_at_ = ~std::uint64_t{0};  // Window::handled() when the recent files were listed
   bool has_app_ = false;                         // App's constructor may already store something
   Searcher searcher_{news_, search_on_all_cores};
-  Searcher checker_{
-      news_, [](const std::string& request, const Searcher::GoOn&) { return answer_check(request); }};
+  Searcher checker_{news_, [](const std::string& request, const Searcher::GoOn& go_on) {
+                      return answer_check(request, [&] { return go_on(""); });
+                    }};
   App app_{host()};
   DocumentFiles documents_{app_, services()};
 };

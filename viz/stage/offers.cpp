@@ -83,8 +83,8 @@ void add_moves(Stage& stage, raft::NodeId server, raft::NodeId to = raft::kNone)
       stage.offers.push_back(
           {Words("offer.") + sim::describe(move.action), move.kind().button, command_of(move)});
     if (move.to == server && to == raft::kNone)
-      stage.offers.push_back(
-          {"offer.drop." + digits(move.server.value()), Words(move.label()), command_of(move)});
+      stage.offers.push_back({"offer.drop." + digits(move.server.value()),
+                              Words(move.label(stage.frame.names)), command_of(move)});
   }
   const char* none = stage.selection.guide.moves->empty() ? "No move now" : "No move here";
   if (stage.offers.empty()) stage.offers.push_back({"offer.none", none, std::nullopt, false});

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "classroom/played_answer.h"
 #include "viz/actions/playback.h"
 #include "viz/actions/step_look.h"
 #include "viz/video/capture_options.h"
@@ -25,26 +26,27 @@ void AnswerVideo::add_step(std::size_t step, int rate) {
 
 base::Result<AnswerVideo> video_of_answer(const lab::Answer& answer, const lab::LinkParts& link) {
   if (!answer.run) return base::Error{"the answer \"" + answer.id + "\" is only text, and has no run"};
-  const auto position = classroom::position_in_link(answer, link);
+  auto position = classroom::position_in_link(answer, link);
   if (!position) return position.error();
-  auto run = classroom::run_of(answer, position->variant);
-  if (!run) return run.error();
-  return AnswerVideo{&*answer.run, position->variant, std::move(*run), {}, answer.question,
-                     {},           position->step};
+  // Without moves, a round has the steps of its chapter, and not the opening of its puzzle.
+  const bool names_step = position->step || (position->moves && position->variant == answer.run->usual);
+  if (!names_step) position->step = 0;
+  auto played = classroom::play_answer(answer, std::move(*position));
+  if (!played) return played.error();
+  return AnswerVideo{played->spec,           played->position.variant,
+                     std::move(played->run), {},
+                     answer.question,        names_step ? played->position.step : std::nullopt};
 }
 
 base::Result<AnswerVideo> video_of_chapter(const std::string& file, std::string_view markdown,
                                            const lab::LinkParts& link) {
-  auto parsed = lab::parse_chapter(file, markdown);
-  if (!parsed) return parsed.error();
-  const auto chapter = std::make_shared<const lab::Chapter>(std::move(*parsed));
+  const auto chapter = lab::parse_chapter(file, markdown);
+  if (!chapter) return chapter.error();
   std::string ids;
   for (const lab::Answer& answer : chapter->answers) {
     if (answer.run) ids += (ids.empty() ? "" : ", ") + answer.id;
     if (link.has("answer") ? answer.id != link.value("answer") : !answer.run) continue;
-    auto video = video_of_answer(answer, link);
-    if (video) video->owner = chapter;
-    return video;
+    return video_of_answer(answer, link);
   }
   if (ids.empty()) return base::Error{file + ": no answer of this chapter has a run"};
   return base::Error{"answer: expected one of " + ids + "; got \"" + base::printable(link.value("answer")) +

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "classroom/answer_run.h"
+#include "lab/scenario/link_parts.h"
 
 namespace raftarium::viz {
 
@@ -23,20 +24,19 @@ struct AnswerVideo {
     bool is_reached;  // the step has ended, and its marks are shown
   };
 
-  const lab::AnswerRunSpec* spec;  // outlives this
+  std::shared_ptr<const lab::AnswerRunSpec> spec;
   std::size_t variant;
   classroom::AnswerRun run;
   std::vector<Shot> shots{};
-  std::string question{};                       // for the caption
-  std::shared_ptr<const lab::Chapter> owner{};  // of `spec`; null if it is built in
-  std::optional<std::size_t> linked_step{};     // that the link names
+  std::string question{};                    // for the caption
+  std::optional<std::size_t> linked_step{};  // that the link names
 
   void add_image(std::size_t step) { shots.push_back({step, run.ends.at(step).time_us, true}); }
   // Its movement, and then the time to read its sentence. `rate`: frames per second.
   void add_step(std::size_t step, int rate);
 };
 
-// The run that a link names with "without" or "position". It has no shots yet.
+// The run that a link names with "without", "position" or "moves". It has no shots yet.
 base::Result<AnswerVideo> video_of_answer(const lab::Answer& answer, const lab::LinkParts& link);
 // The same in a chapter's text. Without "answer", it is the first one with a run.
 base::Result<AnswerVideo> video_of_chapter(const std::string& file, std::string_view markdown,

@@ -154,7 +154,7 @@ void write_variant(JsonWriter& json, const lab::Answer& answer, std::size_t numb
   run.scenario.moments.clear();  // the page has their sentences
   const auto link = lab::to_link(run.scenario);
   CHECK(link.ok(), answer.id, ": ", link.error().message);
-  viz::Camera camera = camera_for({&spec, number, run});
+  viz::Camera camera = camera_for({std::make_shared<const lab::AnswerRunSpec>(spec), number, run});
   json.open('{').field("name", variant.name).field("shared", variant.shared).field("harms", variant.harms);
   json.field("is_sequel", variant.is_sequel).field("verdict", variant.verdict);
   if (!variant.first_answer.empty())

@@ -12,6 +12,7 @@
 #include "classroom/former.h"
 #include "classroom/library.h"
 #include "classroom/own_tasks.h"
+#include "classroom/played_answer.h"
 #include "classroom/reading.h"
 #include "classroom/submission.h"
 #include "classroom/task_set.h"
@@ -147,7 +148,9 @@ base::Status check_names(const std::string& link) {
   const lab::Answer* answer = classroom::find_answer(parts.value("answer")).answer;
   if (answer == nullptr) return classroom::unknown_answer(parts.value("answer"));
   const auto position = classroom::position_in_link(*answer, parts);
-  return position ? base::Status() : position.error();
+  if (!position || !answer->run) return position ? base::Status() : position.error();
+  const auto played = classroom::play_answer(*answer, *position);
+  return played ? base::Status() : played.error();
 }
 
 void warn_of_failures(const std::string& link, std::ostream& err) {

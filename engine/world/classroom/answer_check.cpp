@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "classroom/answer_moves.h"
 #include "classroom/answer_run.h"
-#include "classroom/attack.h"
 #include "lab/code/code_page.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/rule_verdict.h"
@@ -18,14 +17,25 @@
 namespace raftarium::classroom {
 namespace {
 
+// Returns false if the budget has run out before `until_us`.
+bool play_within(lab::Run& run, sim::TimeUs until_us, EventBudget& budget) {
+  while (run.has_due(until_us, {})) {
+    if (!budget.spend(1)) return false;
+    run.step();
+  }
+  run.run_until(until_us, {});
+  return true;
+}
+
 // Whether all that the step claims also holds at some time in this run, from `from_us` to `until_us`.
 bool also_happens(const lab::Scenario& other, const lab::AnswerStep& step, sim::TimeUs from_us,
-                  sim::TimeUs until_us) {
+                  sim::TimeUs until_us, EventBudget& budget) {
   lab::Run run(std::make_shared<const lab::Scenario>(other));
   run.stop_telling();
-  run.run_until(from_us, {});
+  if (!play_within(run, from_us, budget)) return false;
   while (!step.holds->holds(run.world()) || (step.until && !step.until->holds(run.world()))) {
-    if (run.world().steps() >= lab::kMaxAnswerWorldSteps || !run.has_due(until_us, {})) return false;
+    if (run.world().steps() >= lab::kMaxAnswerWorldSteps || !run.has_due(until_us, {}) || !budget.spend(1))
+      return false;
     run.step();
   }
   return true;
@@ -47,44 +57,26 @@ std::string first_failure(const lab::Played& played) {
   return played.violations.empty() ? "`raftarium run` tells why" : R"(it has a violation, but no "harm")";
 }
 
-void check_answer_variant(const lab::Answer& answer, std::size_t number,
+void check_answer_variant(const lab::Answer& answer, std::size_t number, EventBudget& budget,
                           std::vector<std::string>& problems) {
   const lab::AnswerVariant& variant = answer.run->variants[number];
   const auto report = [&](const auto&... words) {
     problems.push_back(base::text(name_in_errors(answer, number), ": ", words...));
   };
   const auto run = run_of(answer, number);
+  budget.spend(run ? run->events : lab::kMaxAnswerWorldSteps);
   if (!run) return report(run.error().message);
-  lab::Timeline timeline(run->scenario);
-  raft::Index longest;
-  for (std::size_t i = 0; i < variant.steps.size(); ++i) {
-    const lab::AnswerStep& step = variant.steps[i];
-    seek_step_end(timeline, run->ends[i]);
-    if (!step.holds->holds(timeline.world()))
-      report("at step ", i + 1, ", this is false: ", step.holds->text(), "; ",
-             server_states(step.holds->text(), timeline.world()));
-    longest = std::max(longest, end_of_longest_log(timeline.world()));
-    for (const lab::StepPoint& point : step.points) {
-      if (point.first > longest)
-        report("step ", i + 1, " points at entry ", point.first.value(), ", but no log goes beyond ",
-               longest.value());
-      const auto is_it = [&](const auto& flight) {
-        return flight.second.message.from == point.server && flight.second.message.to == point.to;
-      };
-      if (point.to != raft::kNone &&
-          std::none_of(timeline.world().flights().begin(), timeline.world().flights().end(), is_it))
-        report("step ", i + 1, " points at a message that is not on its way");
-    }
-  }
-  // A comparison with a server that does not exist is false, so under "not" it would pass.
-  for (std::size_t i = 0; i < variant.steps.size(); ++i) {
-    const auto claim =
-        lab::Predicate::parse(variant.steps[i].holds->text(), timeline.world().members().size());
-    if (!claim) report("step ", i + 1, ", check: ", claim.error().message);
-  }
+  std::vector<std::string> of_steps;
+  const lab::Timeline timeline = check_steps(variant, *run, of_steps);
+  for (const std::string& problem : of_steps) report(problem);
+  budget.spend(timeline.world().steps());
   const lab::AnswerRunSpec& spec = *answer.run;
   if (number == spec.usual && !spec.is_round()) {
     if (variant.harms) return;
+    // lab::play() cannot be stopped, so a copy shows first that the scenario's end is within reach.
+    lab::Run whole(std::make_shared<const lab::Scenario>(run->scenario));
+    whole.stop_telling();
+    if (!play_within(whole, run->scenario.end_us(), budget) || !budget.spend(whole.world().steps())) return;
     if (const lab::Played played = lab::play(run->scenario, {}); !played.ok)
       report("its scenario fails: ", first_failure(played));
     return;
@@ -93,7 +85,7 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
     report(R"(it has a violation, but no "harm")");
   const auto needs_difference = [&](const lab::Scenario& other, sim::TimeUs from_us) {
     const auto is_common = [&](const lab::AnswerStep& step) {
-      return also_happens(other, step, from_us, timeline.now_us());
+      return also_happens(other, step, from_us, timeline.now_us(), budget);
     };
     if (!is_common(variant.steps.back())) return;
     if (!spec.has_slider)
@@ -123,6 +115,7 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
     if (const auto scenario = scenario_of_answer(answer, repaired))
       needs_difference(*scenario, variant.from_us);
   } else if (const auto usual = run_of(answer, spec.usual)) {
+    budget.spend(usual->events);
     needs_difference(usual->scenario,
                      variant.shared == 0 ? usual->from_us : usual->ends[variant.shared - 1].time_us);
   }
@@ -139,6 +132,40 @@ bool arranges_run(const lab::SettingInfo& setting) {
 }
 
 }  // namespace
+
+void check_servers(const std::string& field, const lab::Predicate& predicate, const sim::World& world,
+                   std::vector<std::string>& problems) {
+  const auto again = lab::Predicate::parse(predicate.text(), world.members().size(), world.config().names);
+  if (!again) problems.push_back(field + ": " + again.error().message);
+}
+
+lab::Timeline check_steps(const lab::AnswerVariant& variant, const AnswerRun& run,
+                          std::vector<std::string>& problems) {
+  const auto report = [&](const auto&... words) { problems.push_back(base::text(words...)); };
+  lab::Timeline timeline(run.scenario);
+  raft::Index longest;
+  for (std::size_t i = 0; i < variant.steps.size(); ++i) {
+    const lab::AnswerStep& step = variant.steps[i];
+    seek_step_end(timeline, run.ends[i]);
+    check_servers(base::text("step ", i + 1, ", check"), *step.holds, timeline.world(), problems);
+    if (!step.holds->holds(timeline.world()))
+      report("at step ", i + 1, ", this is false: ", step.holds->text(), "; ",
+             server_states(step.holds->text(), timeline.world()));
+    longest = std::max(longest, end_of_longest_log(timeline.world()));
+    for (const lab::StepPoint& point : step.points) {
+      if (point.first > longest)
+        report("step ", i + 1, " points at entry ", point.first.value(), ", but no log goes beyond ",
+               longest.value());
+      const auto is_it = [&](const auto& flight) {
+        return flight.second.message.from == point.server && flight.second.message.to == point.to;
+      };
+      if (point.to != raft::kNone &&
+          std::none_of(timeline.world().flights().begin(), timeline.world().flights().end(), is_it))
+        report("step ", i + 1, " points at a message that is not on its way");
+    }
+  }
+  return timeline;
+}
 
 std::string attack_refusal(const lab::Answer& answer) {
   lab::Answer without_set = answer;
@@ -164,18 +191,27 @@ std::string attack_refusal(const lab::Answer& answer) {
          lost + '.';
 }
 
-std::vector<std::string> check(const lab::Answer& answer) {
+std::vector<std::string> check(const lab::Answer& answer, EventBudget& budget) {
   std::vector<std::string> problems;
   const std::string name = name_in_errors(answer);
   if (!answer.rule.empty() && !lab::rule_named(answer.rule))
     problems.push_back(name + ": " + unknown_rule(answer.rule).message);
   else if (!answer.code.empty() && !lab::code_about(answer.code, lab::default_cluster()))
     problems.push_back(name + ": the Code tab has no such subject: " + answer.code);
-  for (std::size_t i = 0; answer.run && i < answer.run->variants.size(); ++i)
-    check_answer_variant(answer, i, problems);
-  if (answer.run && answer.run->puzzle) {
-    for (const std::string& problem : check_puzzle(answer))
+  for (std::size_t i = 0; answer.run && i < answer.run->variants.size() && !budget.is_spent(); ++i)
+    check_answer_variant(answer, i, budget, problems);
+  const bool searches = answer.run && answer.run->puzzle && !budget.is_spent();
+  if (searches) {
+    for (const std::string& problem : check_puzzle(answer, budget))
       problems.push_back(base::text(name, ": turn: ", problem));
+  }
+  if (budget.is_spent()) {
+    problems.push_back(base::text(
+        name, ": the check ends here: ", budget.refusal(), "; ",
+        searches
+            ? R"(allow fewer moves in the turn, or shorten its "solution" or the scenario's "duration")"
+            : R"(shorten the scenario's "duration", or split the chapter)"));
+    return problems;
   }
   if (!answer.run || answer.run->attack.empty()) return problems;
   if (const std::string refusal = attack_refusal(answer); !refusal.empty())

@@ -4,9 +4,7 @@
 #include <memory>
 #include <utility>
 
-#include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/answer_moves.h"
 #include "classroom/library.h"
 #include "embedded/scenarios.h"
 #include "json/did_you_mean.h"
@@ -73,17 +71,6 @@ base::Error endless_step(const lab::AnswerStep& step, std::size_t number, const 
   const std::string decider = step.server == raft::kNone ? "" : base::text(" S", step.server.value(), '.');
   return {base::text("step ", number, " never ends within ", limit, ". Line ", step.line, " waits until ",
                      condition, ". At the end, ", server_states(condition + decider, world))};
-}
-
-// Links count from 1, and the result from 0.
-base::Result<std::size_t> ordinal_in_link(const lab::LinkParts& link, const char* name, std::size_t count) {
-  constexpr std::size_t kMaxQuoted = 40;
-  const std::string value = link.value(name);
-  for (std::size_t i = 0; i < count; ++i) {
-    if (value == std::to_string(i + 1)) return i;
-  }
-  return base::Error{base::text("link: ", name, ": expected ", count > 1 ? "1 to " : "", count, ", got \"",
-                                base::printable(base::beginning(value, kMaxQuoted)), '"')};
 }
 
 }  // namespace
@@ -193,44 +180,8 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVaria
         {end.time_us, std::nullopt, base::text("Step ", number), step.says,
          end.event ? std::optional(timeline.world().places().current(end.time_us)) : std::nullopt});
   }
+  shown.events = 2 * world.steps();
   return shown;
-}
-
-base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const lab::LinkParts& link) {
-  if (link.has("without") && (!answer.run || answer.run->control.empty() || answer.run->has_choice))
-    return base::Error{"link: without: this answer has no switch"};
-  if (!answer.run) return AnswerPosition{};
-  const std::vector<lab::AnswerVariant>& variants = answer.run->variants;
-  AnswerPosition position{link.has("without") ? variant_without_rule(*answer.run) : answer.run->usual};
-  if (link.has("position")) {
-    const auto variant = ordinal_in_link(link, "position", variants.size());
-    if (!variant) return variant.error();
-    position.variant = *variant;
-  }
-  position.is_challenge = link.has("challenge");
-  if (const char* name = position.is_challenge ? "challenge" : "moves"; link.has(name)) {
-    if (!answer.run->puzzle) return base::Error{base::text("link: ", name, ": this answer has no turn")};
-    const auto moves =
-        (position.is_challenge ? lab::moves_in_challenge : lab::moves_in_link)(link.value(name));
-    if (!moves || moves->size() > lab::Puzzle::kMaxMoves)
-      return base::Error{position.is_challenge
-                             ? "link: challenge: the attack in it is damaged; ask for the whole link"
-                             : R"(link: moves: expected up to four moves, as in "crash.S1-timeout.S2")"};
-    position.moves = *moves;
-    return position;
-  }
-  if (!link.has("step")) return position;
-  const auto step = ordinal_in_link(link, "step", variants[position.variant].steps.size());
-  if (!step) return step.error();
-  return AnswerPosition{position.variant, *step};
-}
-
-std::string to_link(const lab::Answer& answer, const AnswerPosition& position) {
-  std::string link;
-  if (answer.run && position.variant != answer.run->usual)
-    link = answer.run->has_slider || answer.run->has_choice ? base::text("&position=", position.variant + 1)
-                                                            : "&without";
-  return position.step ? base::text(link, "&step=", *position.step + 1) : link;
 }
 
 }  // namespace raftarium::classroom

@@ -9,7 +9,6 @@
 
 #include "base/result.h"
 #include "lab/scenario/chapter.h"
-#include "lab/scenario/link_parts.h"
 #include "lab/timeline/timeline.h"
 
 namespace raftarium::classroom {
@@ -25,6 +24,7 @@ struct AnswerRun {
   lab::Scenario scenario;  // its named moments are the steps
   sim::TimeUs from_us = 0;
   std::vector<StepEnd> ends{};
+  std::uint64_t events = 0;  // that were simulated to find the ends
 
   lab::Timeline at_step(std::size_t step) const;  // counted from 0
 };
@@ -43,16 +43,5 @@ base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
 // REQUIRES: answer.run has this variant.
 base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant);
 base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVariant& variant);
-
-// What a link says beside "answer=": "&without" for the switch, "&position=3" for the slider or a choice, and
-// "&step=2". In the reader's turn it says "&moves=crash.S1", or "&challenge=" with encoded moves that stay hidden.
-struct AnswerPosition {
-  std::size_t variant = 0;
-  std::optional<std::size_t> step{};  // counted from 0; nullopt: the run plays from its beginning
-  std::optional<lab::Moves> moves{};  // nullopt: before the turn, or in the runs that the chapter gives
-  bool is_challenge = false;
-};
-base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const lab::LinkParts& link);
-std::string to_link(const lab::Answer& answer, const AnswerPosition& position);
 
 }  // namespace raftarium::classroom

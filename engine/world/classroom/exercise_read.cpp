@@ -13,6 +13,7 @@
 #include "embedded/former_exercises.h"
 #include "json/field_reader.h"
 #include "lab/scenario/changeable_rules.h"
+#include "lab/scenario/lesson_fields.h"
 #include "lab/scenario/nested.h"
 #include "lab/scenario/rollout.h"
 
@@ -88,14 +89,12 @@ class Reader {
         exercise_.unsaid.push_back(static_cast<sim::Property>(*property));
     });
     each("goals", kMaxGoals, [&](const Json& value, const std::string& path) {
-      if (!fields_.is_object(value, path, {"when", "says"})) return;
-      if (auto when = predicate(value, path, "when"))
-        exercise_.goals.push_back({*when, fields_.text(value, path, "says", kMaxShort, true)});
+      if (auto goal = lab::read_goal(fields_, value, path, servers()))
+        exercise_.goals.push_back(std::move(*goal));
     });
     each("advice", kMaxGoals, [&](const Json& value, const std::string& path) {
-      if (!fields_.is_object(value, path, {"if", "says"})) return;
-      if (auto holds = predicate(value, path, "if"))
-        exercise_.advice.push_back({*holds, fields_.text(value, path, "says", kMaxShort, true)});
+      if (auto advice = lab::read_advice(fields_, value, path, servers()))
+        exercise_.advice.push_back(std::move(*advice));
     });
     allowances();
     repair();
@@ -162,15 +161,8 @@ class Reader {
     for (std::size_t i = 0; i < values->size(); ++i) read((*values)[i], FieldReader::item(field, i));
   }
 
-  std::optional<lab::Predicate> predicate(const Json& object, const std::string& path, const char* field) {
-    const std::string text = fields_.text(object, path, field, lab::kMaxPredicateBytes, true);
-    if (text.empty()) return std::nullopt;
-    std::vector<lab::PredicateMistake> mistakes;
-    auto read = lab::Predicate::read(text, lab::most_servers(exercise_.scenario), mistakes,
-                                     exercise_.scenario.cluster.names);
-    for (const lab::PredicateMistake& mistake : mistakes)
-      fields_.complain_inside(FieldReader::join(path, field), mistake.offset, mistake.what);
-    return read;
+  lab::Servers servers() const {
+    return {lab::most_servers(exercise_.scenario), exercise_.scenario.cluster.names};
   }
 
   void experiment() {
@@ -249,7 +241,7 @@ class Reader {
       answer.row = static_cast<std::size_t>(fields_.integer(value, path, "row", 1, kMaxRows).value_or(0));
       if (exercise_.experiment.json.empty()) fields_.complain(path, R"("row" needs an "experiment")");
     } else if (value.contains("if")) {
-      answer.holds = predicate(value, path, "if");
+      answer.holds = lab::read_predicate(fields_, value, path, "if", true, servers());
     } else {
       json::Words known;
       for (std::size_t i = 0; i < raft::kBugCount; ++i)
@@ -261,17 +253,13 @@ class Reader {
   }
 
   void allowances() {
-    const auto found = root_.find("allowed");
-    if (found == root_.end()) return;
-    json::Words known;
-    for (std::size_t i = 0; i < sim::kCommandKinds; ++i)
-      known.emplace_back(sim::describe(static_cast<sim::Command::Kind>(i)));
-    if (!fields_.is_object(*found, "allowed", known)) return;
-    for (std::size_t i = 0; i < known.size(); ++i) {
-      if (const auto times = fields_.integer(*found, "allowed", known[i].c_str(), 1, 1000))
-        exercise_.allowed.push_back(
-            {static_cast<sim::Command::Kind>(i), static_cast<std::uint32_t>(*times)});
+    if (!root_.contains("allowed")) return;
+    lab::ActionWords actions;
+    for (std::size_t i = 0; i < sim::kCommandKinds; ++i) {
+      const auto kind = static_cast<sim::Command::Kind>(i);
+      actions.emplace_back(sim::describe(kind), kind);
     }
+    exercise_.allowed = lab::read_allowances(fields_, root_["allowed"], actions, 1000);
   }
 
   // The actions have the format of scenarios and are read by the same code.

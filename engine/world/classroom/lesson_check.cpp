@@ -84,7 +84,9 @@ class Follower {
 
   bool reach() {
     if (step_->goal) {
-      const StepRun run = run_step(*timeline_, *step_);
+      const StepRun run = run_step(*timeline_, *step_, budget_);
+      if (!run.reached && budget_.is_spent())
+        return fail(budget_.refusal() + ", but its goal is still not reached: " + step_->goal->text());
       if (!run.reached) return fail("its goal is never reached: " + step_->goal->text());
       if (run.stops.size() < step_->stops.size())
         fail("its stop does not come before the goal: " + step_->stops[run.stops.size()].when.text());
@@ -102,6 +104,7 @@ class Follower {
   std::optional<lab::Timeline> timeline_;
   std::optional<lab::Timeline> compared_;  // run B
   std::vector<std::string> wrong_;
+  EventBudget budget_;
 };
 
 std::string text_of_card(std::string title, const std::vector<lab::Paragraph>& paragraphs) {
@@ -132,7 +135,8 @@ std::string complex_scripts_in(std::string_view text) {
 
 }  // namespace
 
-StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, sim::TimeUs patience_us) {
+StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudget& budget,
+                 sim::TimeUs patience_us) {
   StepRun run;
   const sim::TimeUs until_us = timeline.now_us() + patience_us;
   while (true) {
@@ -141,12 +145,15 @@ StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, sim::Time
     if (stop < step.stops.size() && step.stops[stop].when.holds(timeline.world()))
       run.stops.push_back(run.end);
     run.reached = !step.goal || step.goal->holds(timeline.world());
-    if (run.reached || run.end.time_us >= until_us) return run;
+    if (run.reached || run.end.time_us >= until_us || budget.is_spent()) return run;
     const std::uint64_t steps = timeline.world().steps();
     timeline.run_until(std::clamp(timeline.world().next_due_us(), run.end.time_us, until_us));
     // A recording holds back the events that are due at its very end.
     if (timeline.world().steps() == steps && timeline.now_us() == run.end.time_us)
       timeline.run_until(run.end.time_us + 1);
+    // A timeline also keeps the story, the messages and checkpoints.
+    constexpr std::uint64_t kCostInTimeline = 2;
+    budget.spend(kCostInTimeline * (timeline.world().steps() - steps));
   }
 }
 

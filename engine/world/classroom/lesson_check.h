@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "classroom/event_budget.h"
 #include "lab/scenario/lesson.h"
 #include "lab/timeline/timeline.h"
 
@@ -16,8 +17,9 @@ struct StepRun {
   lab::Instant end;
   bool reached = false;
 };
-// Lets time run until the step's goal is reached, or for `patience_us`. REQUIRES: the step's acts are done.
-StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step,
+// Lets time run until the step's goal is reached, for `patience_us`, or until the budget is spent.
+// REQUIRES: the step's acts are done.
+StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudget& budget,
                  sim::TimeUs patience_us = kStepPatienceUs);
 
 // The scenario of the second run of a step that compares: everything so far, with the step's change of a setting.

@@ -62,12 +62,14 @@ std::size_t width_in_characters(std::string_view text) {
   return width;
 }
 
-void warn_of_steps(const lab::Answer& answer, std::size_t number, std::vector<std::string>& lines) {
+// `run_name`: of the run that has these steps. Those before `first` belong to another one too.
+void warn_of_steps(const lab::Answer& answer, const std::string& run_name,
+                   const std::vector<lab::AnswerStep>& steps, std::size_t first,
+                   std::vector<std::string>& lines) {
   using lab::StageDetail;
-  const lab::AnswerVariant& variant = answer.run->variants[number];
-  for (std::size_t i = variant.shared; i < variant.steps.size(); ++i) {
-    const lab::AnswerStep& step = variant.steps[i];
-    const std::string name = base::text(name_in_errors(answer, number), ": step ", i + 1);
+  for (std::size_t i = first; i < steps.size(); ++i) {
+    const lab::AnswerStep& step = steps[i];
+    const std::string name = base::text(run_name, ": step ", i + 1);
     if (const std::size_t width = width_in_characters(step.says); width > lab::kLongestSentence)
       lines.push_back(base::text(name, ": its sentence is ", width, " characters wide, but only ",
                                  lab::kLongestSentence, " fit a phone"));
@@ -143,11 +145,14 @@ base::Result<Reading> own_reading(const std::string& file, std::string_view mark
   auto parsed = lab::parse_chapter(file, markdown);
   if (!parsed) return parsed.error();
   auto chapter = std::make_shared<const lab::Chapter>(std::move(*parsed));
+  constexpr std::uint64_t kEventsOfAMoment = 100'000;
+  EventBudget budget(kEventsOfAMoment);
   for (const lab::Answer& answer : chapter->answers) {
-    for (std::size_t i = 0; answer.run && i < answer.run->variants.size(); ++i) {
+    for (std::size_t i = 0; answer.run && i < answer.run->variants.size() && !budget.is_spent(); ++i) {
       const auto run = run_of(answer, i);
       if (!run)
         return base::Error{base::text(file, ": ", name_in_errors(answer, i), ": ", run.error().message)};
+      budget.spend(run->events);
     }
   }
   Reading reading = reading_of(*chapter, stem(file));
@@ -155,11 +160,12 @@ base::Result<Reading> own_reading(const std::string& file, std::string_view mark
   return reading;
 }
 
-std::vector<std::string> check(const lab::Chapter& chapter) {
+std::vector<std::string> check(const lab::Chapter& chapter, EventBudget budget) {
   const Reading reading = reading_of(chapter, chapter.name);
   std::vector<std::string> problems;
   for (const lab::Answer& answer : chapter.answers) {
-    for (std::string& problem : check(answer)) problems.push_back(std::move(problem));
+    for (std::string& problem : check(answer, budget)) problems.push_back(std::move(problem));
+    if (budget.is_spent()) break;
     std::vector<std::string> linked = linked_names(answer, "answer");
     linked.insert(linked.end(), answer.related.begin(), answer.related.end());
     for (const std::string& id : linked) {
@@ -179,9 +185,14 @@ std::vector<std::string> warnings_of(const lab::Chapter& chapter) {
   for (const lab::Answer& answer : chapter.answers) {
     std::string text = answer.question + answer.lead + lab::plain_text(answer.text);
     for (std::size_t i = 0; answer.run && i < answer.run->variants.size(); ++i) {
-      warn_of_steps(answer, i, lines);
+      warn_of_steps(answer, name_in_errors(answer, i), answer.run->variants[i].steps,
+                    answer.run->variants[i].shared, lines);
       text += answer.run->control + answer.run->variants[i].name + answer.run->variants[i].verdict;
       for (const lab::AnswerStep& step : answer.run->variants[i].steps) text += step.says;
+    }
+    if (const lab::Puzzle* puzzle = answer.run ? answer.run->puzzle.get() : nullptr) {
+      warn_of_steps(answer, name_in_errors(answer) + ": turn", puzzle->setup.steps, 0, lines);
+      warn_of_steps(answer, name_in_errors(answer) + ": turn: stopped", puzzle->stopped, 0, lines);
     }
     if (std::string line = script_warning(chapter.name, answer.question, text); !line.empty())
       lines.push_back(std::move(line));

@@ -8,8 +8,9 @@
 #include <vector>
 
 #include "base/result.h"
-#include "classroom/answer_run.h"
+#include "classroom/answer_position.h"
 #include "classroom/answers.h"
+#include "classroom/event_budget.h"
 
 namespace raftarium::classroom {
 
@@ -32,11 +33,12 @@ struct Reading {
 std::vector<Reading> built_in_readings();
 base::Result<Reading> built_in_reading(const std::string& name);
 
-// Reads a teacher's chapter, and plays each of its runs, so that run_of() cannot fail afterwards.
+// Reads a teacher's chapter, and refuses it if one of its runs cannot be played. The reader waits meanwhile, so it
+// tries only as many runs as take a moment. check() finds the rest.
 base::Result<Reading> own_reading(const std::string& file, std::string_view markdown);
 
 // Returns one line for each claim that is false, and for each link that leads nowhere.
-std::vector<std::string> check(const lab::Chapter& chapter);
+std::vector<std::string> check(const lab::Chapter& chapter, EventBudget budget = EventBudget());
 // Returns one line for each thing that has no effect, or that the screen cannot show as it is meant, and one if the
 // chapter is too long for a link.
 std::vector<std::string> warnings_of(const lab::Chapter& chapter);

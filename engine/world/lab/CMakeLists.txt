@@ -12,6 +12,7 @@ raftarium_module(
   NAME lab
   SOURCES
     scenario/lesson.cpp scenario/lesson_source.cpp scenario/lesson_text.cpp scenario/lesson_fields.cpp
+    scenario/goal_fields.cpp
     scenario/chapter.cpp scenario/moves.cpp
     scenario/link.cpp scenario/predicate.cpp scenario/predicate_bounds.cpp
     scenario/predicate_parser.cpp scenario/predicate_sense.cpp scenario/scenario_cluster.cpp

@@ -9,11 +9,11 @@
 #include "base/strings.h"
 #include "base/text.h"
 #include "classroom/answer_check.h"
-#include "classroom/attack.h"
 #include "classroom/course.h"
 #include "classroom/exercise.h"
 #include "classroom/handbook.h"
 #include "classroom/library.h"
+#include "classroom/puzzle.h"
 #include "embedded/lessons.h"
 #include "embedded/scenarios.h"
 #include "lab/code/code_page.h"
@@ -39,7 +39,8 @@ std::string mistake_of_answer(const std::string& fields, const std::string& lead
       "mine.md", "# Mine\n\n## Is it so?\n\n" + lead +
                      "\n\n```raftarium\n{ \"id\": \"so\", \"source\": \"paper\", " + fields + " }\n```\n");
   if (!chapter) return chapter.error().message;
-  const std::vector<std::string> problems = check(chapter->answers.front());
+  EventBudget budget;
+  const std::vector<std::string> problems = check(chapter->answers.front(), budget);
   return problems.empty() ? "" : problems.front();
 }
 
@@ -48,7 +49,8 @@ std::string mistake_of_answer(const std::string& fields, const std::string& lead
 TEST_SUITE("answers") {
   TEST_CASE("the engine confirms every answer") {
     for (const lab::Answer* answer : all_answers()) {
-      for (const std::string& problem : check(*answer)) EXPECT(problem == "");
+      EventBudget budget;
+      for (const std::string& problem : check(*answer, budget)) EXPECT(problem == "");
     }
     EXPECT(all_answers().size() >= 80);
     for (const lab::Chapter& chapter : chapters()) EXPECT_MESSAGE(chapter.warnings.empty(), chapter.name);
@@ -63,7 +65,8 @@ TEST_SUITE("answers") {
     EXPECT((worksheet->answers.size() == 8 && worksheet->warnings.empty()));
     for (const lab::Answer& task : worksheet->answers) {
       EXPECT_MESSAGE(task.run.has_value(), task.id);
-      for (const std::string& problem : check(task)) EXPECT(problem == "");
+      EventBudget budget;
+      for (const std::string& problem : check(task, budget)) EXPECT(problem == "");
       for (const std::string& id : task.related) EXPECT_MESSAGE(find_answer(id).answer != nullptr, id);
     }
   }
@@ -143,7 +146,7 @@ TEST_SUITE("answers") {
     std::set<std::string> targets;
     for (const lab::Answer* answer : all_answers()) targets.insert("?answer=" + answer->id);
     for (const lab::Answer& round : invent_raft().answers) {
-      if (as_challenge(invent_raft(), round)) targets.insert("?answer=" + round.id + "&challenge");
+      if (round.run && round.run->puzzle) targets.insert("?answer=" + round.id + "&moves=");
     }
     for (const embedded::File& file : embedded::scenarios::files())
       targets.insert("?scenario=" + std::string(file.name.substr(0, file.name.find('.'))));

@@ -80,7 +80,8 @@ std::string mistakes_of_choice(const std::string& options) {
                                                          "] } }\n```\n");
   if (!chapter) return chapter.error().message;
   std::string all;
-  for (const std::string& problem : check(chapter->answers.front())) all += problem + '\n';
+  EventBudget budget;
+  for (const std::string& problem : check(chapter->answers.front(), budget)) all += problem + '\n';
   return all;
 }
 

@@ -35,7 +35,8 @@ std::vector<Course> course_of(const lab::Lesson& lesson) {
     open_step(step, timeline);
     Course one{timeline->digest(), 0, timeline->now_us(), {}};
     for (const sim::Command& command : step.acts) REQUIRE(timeline->act(command).ok());
-    one.run = classroom::run_step(*timeline, step);
+    classroom::EventBudget budget;
+    one.run = classroom::run_step(*timeline, step, budget);
     one.ends = timeline->digest();
     all.push_back(one);
   }

@@ -126,7 +126,8 @@ TEST_SUITE("lessons") {
       for (const lab::LessonStep& step : lesson.steps) {
         open_step(step, timeline);
         for (const sim::Command& command : step.acts) REQUIRE(timeline->act(command).ok());
-        REQUIRE(classroom::run_step(*timeline, step).reached);
+        classroom::EventBudget budget;
+        REQUIRE(classroom::run_step(*timeline, step, budget).reached);
         for (const auto& answer : step.answers) {
           const bool praised = answer.why.rfind("Right.", 0) == 0;
           EXPECT_MESSAGE(praised == answer.holds.holds(timeline->world()), lesson.name, ": ", answer.says);
@@ -259,7 +260,8 @@ TEST_SUITE("lessons") {
           REQUIRE((timeline->act(command).ok() && (!b || b->act(command).ok())));
         lab::LessonStep until = step;
         if (is_it) until.goal = step.stops.at(claim.stop - 1).when;
-        REQUIRE(classroom::run_step(*timeline, until).reached);
+        classroom::EventBudget budget;
+        REQUIRE(classroom::run_step(*timeline, until, budget).reached);
       }
       EXPECT_MESSAGE(lab::Predicate::parse(claim.holds).value().holds(timeline->world()),
                      std::string(claim.lesson), " ", claim.step, ".", claim.stop, ": ",
@@ -300,7 +302,8 @@ TEST_SUITE("lessons") {
         std::optional<lab::Timeline> a;
         open_step(step, a);
         lab::Timeline b(classroom::compared_scenario(*a, step).value());
-        REQUIRE(classroom::run_step(*a, step).reached);
+        classroom::EventBudget budget;
+        REQUIRE(classroom::run_step(*a, step, budget).reached);
         b.run_until(a->now_us());
         expect_sent(*a, kSent[compared][0]);
         expect_sent(b, kSent[compared][1]);

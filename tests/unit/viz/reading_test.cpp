@@ -129,6 +129,44 @@ TEST_SUITE("reading") {
     EXPECT(teacher.app().notice() == "week3.md was not checked. No worker.");
   }
 
+  TEST_CASE("a chapter's check ends when the reader leaves, and begins again when they return") {
+    std::vector<std::string> requests;
+    Host host;
+    host.check = [&](const std::string& request) { requests.push_back(request); };
+    Asker teacher("?scenario=first_election&paused", {1280, 800}, host);
+    REQUIRE(teacher.app().open_text("week3.md", chapter_of_guide()).ok());
+    teacher.draw(3);
+    teacher.go("?scenario=split_brain");
+    REQUIRE(requests.size() == 2);
+    EXPECT(requests.back().empty());
+    EXPECT(teacher.app().notice() == "week3.md was closed before its check had ended.");
+    teacher.app().checked(answer_check(requests.front()));
+    teacher.draw(4);
+    EXPECT_FALSE(teacher.has("report.text"));
+    teacher.go("?lesson=week3");
+    EXPECT(requests.back() == requests.front());
+  }
+
+  TEST_CASE("a long chapter opens without playing all its runs, and one that cannot be played says so") {
+    std::string text = "# Long\n";
+    for (int i = 1; i <= 10; ++i) {
+      text +=
+          "## Why?\n**So.**\n```raftarium\n"
+          R"({ "raftarium": 8, "title": "T", "duration": "100s", "cluster": { "members": 7 } })"
+          "\n```\n```raftarium\n" +
+          std::string(R"({ "steps": [{ "until": ")") + (i < 10 ? "time >= 90s" : "leaders == 3") +
+          R"(", "say": "So.", "check": "leaders == 1" }] })"
+          "\n```\n";
+    }
+    Asker teacher("?scenario=first_election&paused");
+    REQUIRE(teacher.app().open_text("long.md", text).ok());
+    const base::Status refused = teacher.app().open_link("?lesson=long&answer=10");
+    REQUIRE_FALSE(refused.ok());
+    EXPECT(refused.error().message.find("step 1 never ends") != std::string::npos);
+    teacher.draw(2);
+    EXPECT(teacher.view("answer") == "1");
+  }
+
   TEST_CASE("a link is reported as copied only when the host has copied it") {
     std::string link;
     Host host;

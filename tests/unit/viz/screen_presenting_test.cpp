@@ -159,7 +159,7 @@ TEST_SUITE("presentation mode") {
         REQUIRE_FALSE(teacher.card().choices.empty());
         teacher.key(back);
       }
-      EXPECT((teacher.card().choices.empty() && teacher.card().turn->made.size() == 1));  // of two moves
+      EXPECT((teacher.card().choices.empty() && teacher.card().puzzle->made.size() == 1));  // of two moves
       go_to_choice();
       teacher.key(forward);
       EXPECT(variant_shown(teacher) != 0);

@@ -13,6 +13,7 @@
 #include "json/given_file.h"
 #include "lab/scenario/action.h"
 #include "support/seeds.h"
+#include "viz/video/answer_video.h"
 
 namespace raftarium::viz {
 namespace {
@@ -21,13 +22,13 @@ namespace {
 void play_to_choice(Asker& student) {
   for (int presses = 0; presses < 60 && student.card().choices.empty() && !student.card().finishes;
        ++presses)
-    student.push(student.card().turn ? "card.show" : "card.next");
+    student.push(student.card().puzzle ? "card.show" : "card.next");
 }
 
 // Lets the consequences of a move play, and returns their captions.
 std::vector<std::string> watch_consequences(Asker& student) {
   std::vector<std::string> captions;
-  for (int frames = 0; student.card().turn && student.card().turn->show == "Skip"; ++frames) {
+  for (int frames = 0; student.card().puzzle && student.card().puzzle->is_playing; ++frames) {
     REQUIRE(frames < 400);
     if (captions.empty() || captions.back() != student.card().verdict)
       captions.push_back(student.card().verdict);
@@ -67,6 +68,8 @@ void choose(Asker& student, const lab::AnswerVariant& option) {
   if (asks_more) student.push(button_of(student, option));
   student.push(button_of(student, option));
 }
+
+std::string link_of(Asker& student) { return student.app().link_to_task(false); }
 
 Host host_with_storage(std::map<std::string, std::string>& stored) {
   Host host;
@@ -174,7 +177,7 @@ TEST_SUITE("Invent Raft on the screen") {
     student.push("card.hint");
     EXPECT(student.card().verdict.starts_with("Hint: Which server lacks x = 9?"));
     student.push("card.back");
-    EXPECT(student.card().turn->made.size() == 1);
+    EXPECT(student.card().puzzle->made.size() == 1);
     student.push("card.back");
     EXPECT(student.frame().digest == position);
     student.push("card.show");
@@ -200,7 +203,7 @@ TEST_SUITE("Invent Raft on the screen") {
     student.go("?answer=invent-better-log&moves=");
     const Rect show = student.region("card.show");
     make_move(student, *lab::parse_move("heal S1"));
-    REQUIRE(student.card().turn->is_playing);
+    REQUIRE(student.card().puzzle->is_playing);
     EXPECT_FALSE((overlap(show, next) || overlap(show, student.region("card.show"))));
   }
 
@@ -218,7 +221,7 @@ TEST_SUITE("Invent Raft on the screen") {
       student.key(ImGuiKey_Enter);
     }
     watch_consequences(student);
-    REQUIRE(student.card().turn->made.size() == 1);
+    REQUIRE(student.card().puzzle->made.size() == 1);
     EXPECT(student.view("focus") == "card.move");
   }
 
@@ -236,26 +239,130 @@ TEST_SUITE("Invent Raft on the screen") {
     EXPECT(student.frame().members[0].harm.lost.size() == 1);
   }
 
-  TEST_CASE("a rule is switched off as a challenge, whose link hides the attack") {
+  TEST_CASE("a challenge's link opens its round's turn, and hides the friend's attack until Show me") {
+    Asker student("?answer=invent-stale&challenge=" +
+                  lab::to_challenge(*lab::moves_in_link("put.S1-heal.S1")));
+    EXPECT((student.card().puzzle->made.empty() && student.card().title.starts_with("A friend dares you")));
+    make_move(student, *lab::parse_move("heal S1"));
+    watch_consequences(student);
+    student.app().steer(cmd::OpenLaboratory{});
+    student.draw(3);
+    student.push("answer.watch");
+    EXPECT(lab::to_link(student.card().puzzle->made) == "heal.S1");
+    student.use("Show me");
+    watch_consequences(student);
+    EXPECT(link_of(student).starts_with("?answer=invent-stale&moves=put.S1-heal.S1&challenge="));
+    student.go("?answer=invent-terms&challenge&position=5");
+    EXPECT((student.card().puzzle && student.app().notice().starts_with("link: position: ")));
+  }
+
+  TEST_CASE(
+      "from every state of every round, its link and the way back from the laboratory give the same card") {
+    Host host;
+    host.search = [](const std::string&) {};
+    Asker student("?answer=roles", {1280, 800}, host);
+    const auto card_in_words = [&] {
+      const Card& card = student.card();
+      std::string words =
+          base::text(card.title, '|', card.verdict, '|', card.button, '|', card.back, '|',
+                     card.puzzle ? lab::to_link(card.puzzle->made) : "none", '|', student.frame().digest);
+      for (const Card::Choice& choice : card.choices) words += '|' + choice.says + choice.note;
+      return words;
+    };
+    const auto travel = [&] {
+      student.watch_step();
+      watch_consequences(student);
+      const std::string link = link_of(student);
+      const std::string card = card_in_words();
+      INFO(link);
+      student.app().steer(cmd::OpenLaboratory{});
+      student.draw(2);
+      student.push("answer.watch");
+      EXPECT(card_in_words() == card);
+      student.go(link);
+      EXPECT(card_in_words() == card);
+    };
+    for (const lab::Answer& round : test::some_of(classroom::invent_raft().answers)) {
+      if (!round.run || !round.run->is_round()) continue;
+      student.go("?answer=" + round.id);
+      int presses = 0;
+      for (travel(); !student.card().finishes; travel()) {
+        REQUIRE(++presses < 80);
+        const Card& card = student.card();
+        const auto untried = std::find_if(card.choices.begin(), card.choices.end(),
+                                          [](const Card::Choice& one) { return one.note.empty(); });
+        if (card.puzzle) {
+          const lab::Move move = round.run->puzzle->solution.at(card.puzzle->made.size());
+          student.push("card.hint");
+          travel();
+          make_move(student, move);
+        } else if (card.choices.empty()) {
+          student.push("card.next");
+        } else {
+          student.push(untried == card.choices.end()
+                           ? "card.back"
+                           : base::text("card.choice.", untried - card.choices.begin()));
+        }
+      }
+    }
+    student.go("?answer=invent-attack&step=3");
+    student.use("Attack my protocol");
+    student.app().steer(cmd::OpenLaboratory{});
+    student.draw(2);
+    student.push("answer.watch");
+    EXPECT((student.card().button == "Attack my protocol" && !student.card().busy));
+  }
+
+  TEST_CASE("Skip goes to the end of a move, and Space holds a caption") {
+    Asker student("?answer=invent-own-term&moves=");
+    const std::size_t moves = student.card().puzzle->par;
+    student.push("card.show");
+    student.app().steer(cmd::TogglePlay{});
+    student.draw(3);
+    const std::string caption = student.card().verdict;
+    student.draw(60, 0.25);
+    EXPECT((student.card().verdict == caption && caption.ends_with("Press Space to continue.)")));
+    student.app().steer(cmd::TogglePlay{});
+    student.draw(3);
+    EXPECT(student.card().verdict.find("Paused") == std::string::npos);
+    for (std::size_t i = 0; i < moves && student.card().puzzle; ++i) student.use("Skip");
+    EXPECT_FALSE(student.card().choices.empty());
+  }
+
+  TEST_CASE(
+      "a shared link has the moves but not the reader's progress, and says so only if it was copied") {
     std::string link;
     Host host;
     host.share = [&](const std::string& text) { link = text; };
-    Asker student("?answer=invent-attack", {1280, 800}, host);
-    student.push("protocol.up-to-date");
-    student.push("protocol.break");
-    EXPECT(student.words_in("protocol.open").starts_with("Switched off: Refuse a candidate"));
-    EXPECT(student.has("protocol.persist"));
-    EXPECT_FALSE(student.has("protocol.up-to-date"));
-    student.use("Let the search try");
+    Asker student("?answer=invent-better-log&moves=heal.S1&hint=1", {1280, 800}, host);
+    student.app().steer(cmd::Share{});
+    student.draw(2);
+    EXPECT(link == "?answer=invent-better-log&moves=heal.S1");
+    student.app().copied(true);
+    EXPECT(student.app().notice() == "Link copied. It opens this turn after your moves.");
+    student.app().copied(false);
+    EXPECT(student.app().notice() == "Link not copied: the clipboard is not available.");
+    // The first move came from a link, as after a reload.
+    make_move(student, *lab::parse_move("timeout S1"));
     watch_consequences(student);
-    EXPECT(student.card().verdict.starts_with("The search tried "));
-    student.push("card.next");
-    EXPECT(link == "?answer=invent-better-log&challenge=aGVhbC5TMS10aW1lb3V0LlMx");
-    student.go(link);
-    EXPECT(student.card().turn->made.empty());
-    student.use("Show me");
-    watch_consequences(student);
-    EXPECT(student.card().verdict.starts_with("The attack: Reconnect S1, Time out S1."));
+    EXPECT(student.card().title.starts_with("You broke it."));
+    EXPECT(student.app().workbench().chrome().is_done("attack:invent-better-log"));
+  }
+
+  TEST_CASE("an image of a link with moves shows that position") {
+    for (const char* moves : {"", "heal.S1"}) {
+      Asker student(base::text("?answer=invent-better-log&moves=", moves));
+      const auto video = video_of_answer(*classroom::find_answer("invent-better-log").answer,
+                                         {base::text("moves=", moves), {}});
+      EXPECT(video->run.at_step(video->linked_step.value()).digest() == student.frame().digest);
+    }
+    EXPECT_FALSE(
+        video_of_answer(*classroom::find_answer("invent-better-log").answer, {"moves=crash.S9", {}}).ok());
+  }
+
+  TEST_CASE("a round does not announce its scenario's title, which names the failure") {
+    Asker student("?answer=invent-commit");
+    EXPECT(student.frame().scenario_title == classroom::find_answer("invent-commit").answer->question);
   }
 
   TEST_CASE("the stage says nothing of terms and votes before they are invented") {
@@ -345,20 +452,6 @@ The paper.
     host.search = [&](const std::string& asked) { request = asked; };
     Asker student("?answer=invent-attack&step=3", {1280, 800}, host);
     student.click("card.next");
-    std::size_t failed = 0;
-    std::vector<std::string> reasons;
-    for (int frames = 0; student.card().button == "Skip"; ++frames) {
-      REQUIRE(frames < 400);
-      const bool has_failed = student.card().is_good;
-      student.draw(1, 0.25);
-      if (!student.card().is_good || has_failed) continue;
-      ++failed;
-      if (student.card().verdict.starts_with("No client was told")) reasons.push_back(student.card().title);
-    }
-    EXPECT(failed == 10);
-    REQUIRE(reasons.size() == 2);
-    EXPECT(reasons[0].starts_with("The attack of round 2 "));
-    EXPECT(reasons[1].starts_with("The attack of round 9 "));
     EXPECT(student.card().busy);
     REQUIRE(request.starts_with(lab::kVerdictRequest));
     const auto asked = lab::parse_scenario("request", request.substr(lab::kVerdictRequest.size()));

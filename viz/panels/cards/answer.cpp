@@ -142,7 +142,7 @@ struct AnswerPanel {
 
   void watch_button() const {
     column.row(ui.narrow() ? kTouchTarget : 34, [&](const Rect& row) {
-      const char* label = card.position.step ? "Back to the steps" : "Watch it step by step";
+      const char* label = card.played_run != nullptr ? "Back to the steps" : "Watch it step by step";
       if (ui.button(row, {"answer.watch", label, "", "", Icon::None, Button::Style::Primary}))
         room.commands.steer(cmd::WatchAnswer{});
     });
@@ -167,7 +167,8 @@ struct AnswerPanel {
     const lab::LinkParts parts{std::string(link.substr(1)), {}};
     if (parts.has("code")) return room.commands.steer(cmd::OpenLaboratory{true, parts.value("code")});
     if (parts.has("answer"))
-      room.commands.steer(cmd::OpenAnswer{parts.value("answer"), parts.has("challenge")});
+      room.commands.steer(
+          cmd::OpenAnswer{parts.value("answer"), parts.has("moves") || parts.has("challenge")});
     if (parts.has("scenario")) room.commands.steer(cmd::OpenScenario{parts.value("scenario")});
     if (parts.has("exercise")) room.commands.steer(cmd::OpenExercise{parts.value("exercise"), false});
   }

@@ -25,9 +25,9 @@ void lay_out_turn(const Card& card, CommandSink* commands, Column& column);
 // The verdict in a box, with its heading and its rule.
 void lay_out_finding(const Card& card, Column& column);
 
-// turn.cpp. REQUIRES for these two: the card has a turn.
+// puzzle.cpp. REQUIRES for these two: the card has a puzzle.
 void lay_out_moves(const DockRoom& room, Column& column);
-void draw_turn_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row);
+void draw_puzzle_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row);
 // What the reader has achieved in the chapter's turns.
 void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& column);
 

@@ -110,11 +110,11 @@ void draw_round_card(const DockRoom& room) {
   };
   if (card.finishes) add_finding();
   column.paragraph(
-      ui.semibold(card.turn && !ui.narrow() && !is_on_projector(room) ? type::kTitle : title, tone),
+      ui.semibold(card.puzzle && !ui.narrow() && !is_on_projector(room) ? type::kTitle : title, tone),
       card.title, "card.text");
   if (!card.finishes) add_finding();
   if (!card.verdict.empty())
-    column.paragraph(ui.regular(size, card.turn && card.turn->has_failed ? theme.warning : theme.text),
+    column.paragraph(ui.regular(size, card.puzzle && card.puzzle->has_failed ? theme.warning : theme.text),
                      card.verdict, "card.verdict");
   if (const Guidance& guide = room.selection.guide; !guide.promise.empty()) {
     const char* region = guide.is_promise_broken ? "promise.broken" : "promise";
@@ -125,7 +125,7 @@ void draw_round_card(const DockRoom& room) {
         : column.paragraph(ui.medium(type::kBody, guide.is_promise_broken ? theme.bad : theme.muted), told,
                            region);
   }
-  if (card.turn) {
+  if (card.puzzle) {
     column.gap(is_on_projector(room) ? 0 : 6);
     lay_out_moves(room, column);
   }
@@ -171,7 +171,7 @@ void draw_round_buttons(const DockRoom& room) {
              offer("round.essay", ui.narrow() ? "As a page" : "Read the story as one page")) {
     commands.steer(cmd::ReadChapter{});
   }
-  if (!ui.narrow() && chrome.card->turn) return draw_turn_buttons(*chrome.card, commands, ui, row);
+  if (!ui.narrow() && chrome.card->puzzle) return draw_puzzle_buttons(*chrome.card, commands, ui, row);
   if (!ui.narrow()) return draw_card_buttons(*chrome.card, commands, ui, row, true);
   const char* label = selection.dock.high ? "Back to the round" : "Protocol";
   if (selection.answer->has_protocol() &&
@@ -185,7 +185,8 @@ void draw_round_buttons(const DockRoom& room) {
                 {"card.hint", "", text::kOnceMore, "", Icon::ToStart}))
     commands.steer(cmd::CardButton::Hint);
   if (row.w > 0)
-    brief.turn ? draw_turn_buttons(brief, commands, ui, row) : draw_card_buttons(brief, commands, ui, row);
+    brief.puzzle ? draw_puzzle_buttons(brief, commands, ui, row)
+                 : draw_card_buttons(brief, commands, ui, row);
 }
 
 // The place of the rule that the reader is looking for, or is trying.
@@ -219,13 +220,6 @@ void draw_reason(const DockRoom& room, Column& column, const lab::ProtocolLine& 
   if (column.link("protocol.again", "Play that round again", "", Align::Left))
     room.commands.steer(cmd::OpenAnswer{round.id});
   column.gap(column.target);
-  if (!round.run->puzzle || (card.spec().attack.empty() && !card.position.is_challenge)) return;
-  if (column.link("protocol.break",
-                  repair->adds.size() == 1 ? "Switch it off, and break the protocol"
-                                           : "Switch off that round's rules",
-                  "", Align::Left))
-    room.commands.steer(cmd::OpenAnswer{round.id, true});
-  column.gap(column.target);
 }
 
 void draw_protocol(const DockRoom& room) {
@@ -245,11 +239,6 @@ void draw_protocol(const DockRoom& room) {
   const bool is_brief = is_on_projector(room);  // only the new lines
   if (is_brief) {
     head.paragraph(ui.regular(type::kBody, theme.muted), "New in this round", "protocol.tip");
-  } else if (card.position.is_challenge) {
-    const lab::Protocol& off = run.right_option()->adds;
-    draw_open_line(head, off.size() == 1 ? "Switched off: " + Words(off.front().says)
-                                         : "Switched off: the " + digits(off.size()) +
-                                               " rules that this round has added");
   } else if (!room.chrome.card->choices.empty()) {
     draw_open_line(head, "A rule is missing");
   } else if (run.has_choice && card.position.variant != run.usual && !has_grown) {
@@ -301,7 +290,7 @@ void draw_round(const DockRoom& room, const Layout& layout) {
   };
   room.ui.begin_area(Area::Card);
   room.ui.begin_drawing();
-  room.ui.set_first_stop(room.chrome.card->turn              ? "card.move"
+  room.ui.set_first_stop(room.chrome.card->puzzle            ? "card.move"
                          : room.chrome.card->choices.empty() ? "card.next"
                                                              : "card.choice.0");
   if (!layout.card.empty()) draw_round_card(room);

@@ -15,13 +15,16 @@ namespace {
 
 constexpr std::size_t kMaxAnswerName = 60;
 constexpr std::size_t kMaxAnswerList = 50;
-const Servers kAnyServers{sim::kMaxMembers};
 
 // Also tells the line of a value, for mistakes that only show when the run is played.
 class BlockReader : public json::FieldReader {
  public:
   BlockReader(const json::JsonText& block, std::string_view source)
       : FieldReader(block), block_(block), source_(source) {}
+
+  // Any servers, by the names of the scenario that is being read about. The check knows which ones exist.
+  const Servers& servers() const { return servers_; }
+  void use_names_of(const Scenario& scenario) { servers_.names = scenario.cluster.names; }
 
   std::uint32_t line_of(const std::string& path) const {
     const std::string_view before = source_.substr(0, block_.value_at(path));
@@ -31,13 +34,16 @@ class BlockReader : public json::FieldReader {
  private:
   const json::JsonText& block_;
   std::string_view source_;
+  Servers servers_{sim::kMaxMembers};
 };
 
-std::optional<StepPoint> parse_step_point(std::string_view text) {
-  const std::size_t end = std::min(text.find_first_of("[.>"), text.size());
-  StepPoint point{kAnyServers.find(text.substr(0, end))};
+std::optional<StepPoint> parse_step_point(std::string_view text, const Servers& servers) {
+  // A name may contain brackets and dots.
+  const std::size_t end =
+      std::min(text.find_first_of("[.>", servers.names.length_at_start(text)), text.size());
+  StepPoint point{servers.find(text.substr(0, end))};
   text.remove_prefix(end);
-  if (text.starts_with('>')) point.to = kAnyServers.find(text.substr(1));
+  if (text.starts_with('>')) point.to = servers.find(text.substr(1));
   const auto index_after = [&](char sign) {
     std::uint64_t number = 0;
     if (text.starts_with(sign))
@@ -55,17 +61,17 @@ std::optional<StepPoint> parse_step_point(std::string_view text) {
 
 AnswerStep read_answer_step(BlockReader& reader, const json::Json& one, const std::string& path) {
   AnswerStep step;
-  if (!reader.is_object(one, path, {"until", "server", "rule", "taken", "say", "check", "point"}))
+  if (!reader.is_object(one, path, {"until", "server", "rule", "taken", "say", "says", "check", "point"}))
     return step;
   step.line = reader.line_of(path);
   const bool decides = one.contains("server");
-  if (decides) step.server = read_member(reader, one["server"], path + ".server", kAnyServers, {});
+  if (decides) step.server = read_member(reader, one["server"], path + ".server", reader.servers(), {});
   step.rule = reader.text(one, path, "rule", kMaxAnswerName, decides);
   step.taken = reader.truth(one, path, "taken");
   if (!decides && (step.taken || !step.rule.empty())) reader.complain(path, R"(expected "server" too)");
-  step.until = read_predicate(reader, one, path, "until", !decides, kAnyServers);
-  step.says = reader.text(one, path, "say", kMaxWords, true);
-  step.holds = read_predicate(reader, one, path, "check", true, kAnyServers);
+  step.until = read_predicate(reader, one, path, "until", !decides, reader.servers());
+  step.says = read_sentence(reader, one, path, "say");
+  step.holds = read_predicate(reader, one, path, "check", true, reader.servers());
   step.shows_decision = decides || !one.contains("point");
   for (const std::string& word : read_words(reader, one, "point", kMaxAnswerList)) {
     if (word == "decision") {
@@ -75,7 +81,7 @@ AnswerStep read_answer_step(BlockReader& reader, const json::Json& one, const st
     } else if (const auto detail = std::find(kStageDetailNames.begin(), kStageDetailNames.end(), word);
                detail != kStageDetailNames.end()) {
       step.details.add(static_cast<StageDetail>(detail - kStageDetailNames.begin()));
-    } else if (const auto point = parse_step_point(word)) {
+    } else if (const auto point = parse_step_point(word, reader.servers())) {
       step.points.push_back(*point);
     } else {
       reader.complain(
@@ -103,7 +109,7 @@ std::vector<sim::Command> read_answer_actions(BlockReader& reader, const json::J
   const std::string field = path.empty() ? "do" : path + ".do";
   for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {
     if (const auto command =
-            read_untimed(reader, (*list)[i], json::FieldReader::item(field, i), kAnyServers))
+            read_untimed(reader, (*list)[i], json::FieldReader::item(field, i), reader.servers()))
       commands.push_back(*command);
   }
   return commands;
@@ -181,6 +187,7 @@ AnswerVariant read_option_run(BlockReader& reader, json::Json one, const std::st
   const auto count = std::max<std::int64_t>(1, static_cast<std::int64_t>(blocks.size()));
   const std::int64_t number = reader.integer(one, path, "scenario", 1, count).value_or(1);
   one["scenario"] = number;  // so that "set" is optional
+  if (!blocks.empty()) reader.use_names_of(blocks.at(static_cast<std::size_t>(number) - 1));
   AnswerVariant variant = read_answer_variant(reader, one, path, failure);
   if (number > 1) variant.scenario = blocks.at(static_cast<std::size_t>(number) - 1);
   if (number > 1 && variant.shared > 0) reader.complain(path + ".same", "expected the first scenario");
@@ -234,20 +241,18 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
 }
 
 void read_puzzle_moves(BlockReader& reader, const json::Json& turn, Puzzle& puzzle) {
-  json::Words kinds;
-  for (const MoveKind& kind : kMoveKinds) kinds.emplace_back(sim::describe(kind.action));
-  const json::Json allowed = turn.value("allowed", json::Json());
-  const bool has_allowed = reader.is_object(allowed, "allowed", kinds);
-  for (std::size_t i = 0; has_allowed && i < kinds.size(); ++i) {
-    if (const auto times = reader.integer(allowed, "allowed", kinds[i].c_str(), 1, Puzzle::kMaxMoves))
-      puzzle.allowed.push_back({kMoveKinds.at(i).action, static_cast<std::uint32_t>(*times)});
+  ActionWords actions;
+  for (const MoveKind& kind : kMoveKinds) {
+    for (const std::string& word : kind.spellings()) actions.emplace_back(word, kind.action);
   }
+  puzzle.allowed = read_allowances(reader, turn.value("allowed", json::Json()), actions, Puzzle::kMaxMoves);
   for (const std::string& text : read_words(reader, turn, "solution", Puzzle::kMaxMoves)) {
-    const std::optional<Move> move = parse_move(text);
-    move ? puzzle.solution.push_back(*move)
-         : reader.complain(
-               "solution",
-               R"(expected moves such as "crash S1", "put S1" or "drop S1 S2", got ")" + text + '"');
+    if (const std::optional<Move> move = parse_move(text, reader.servers().names)) {
+      puzzle.solution.push_back(*move);
+    } else {
+      reader.complain("solution",
+                      R"(expected moves such as "crash S1", "put S1" or "drop S1 S2", got ")" + text + '"');
+    }
   }
   puzzle.par = puzzle.solution.size();
   if (!turn.contains("solution") || turn["solution"].empty())
@@ -265,13 +270,11 @@ void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run
                          "wait", "solution", "hints", "advice", "stopped"}))
     return;
   AnswerVariant setup = read_option_run(reader, turn, "turn", run.variants.front(), blocks);
-  const json::Json goal = turn.value("goal", json::Json());
-  if (!reader.is_object(goal, "turn.goal", {"when", "says"})) return;
-  const auto reached = read_predicate(reader, goal, "turn.goal", "when", true, kAnyServers);
-  if (!reached) return;
+  auto goal = read_goal(reader, turn.value("goal", json::Json()), "turn.goal", reader.servers());
+  if (!goal) return;
   setup.name = run.variants.front().name;
   setup.shared = 0;
-  Puzzle puzzle{std::move(setup), {*reached, reader.text(goal, "turn.goal", "says", kMaxWords, true)}};
+  Puzzle puzzle{std::move(setup), std::move(*goal)};
   reader.within("turn", [&] {
     puzzle.task = reader.text(turn, "", "task", kMaxWords, true);
     puzzle.promise =
@@ -281,11 +284,9 @@ void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run
   });
   const json::Json* advice = reader.array(turn, "turn", "advice", kMaxAnswerSteps);
   for (std::size_t i = 0; advice != nullptr && i < advice->size(); ++i) {
-    const json::Json& one = (*advice)[i];
-    const std::string path = json::FieldReader::item("turn.advice", i);
-    if (!reader.is_object(one, path, {"if", "says"})) continue;
-    if (const auto holds = read_predicate(reader, one, path, "if", true, kAnyServers))
-      puzzle.advice.push_back({*holds, reader.text(one, path, "says", kMaxWords, true)});
+    if (auto one =
+            read_advice(reader, (*advice)[i], json::FieldReader::item("turn.advice", i), reader.servers()))
+      puzzle.advice.push_back(std::move(*one));
   }
   if (!turn.contains("stopped"))
     return reader.miss("turn", {"stopped"},
@@ -431,6 +432,7 @@ base::Result<Answer> read_answer(const std::string& file, const LessonText& text
   const auto block = json::JsonText::read(file, source);
   if (!block) return block.error();
   BlockReader reader(*block, source);
+  if (!scenarios.empty()) reader.use_names_of(scenarios.front());
   read_answer_fields(reader, block->root(), answer, scenarios);
   if (reader.complaints() > 0) return reader.error();
   if (scenarios.size() > 1 && !answer.run->has_choice)

@@ -99,7 +99,7 @@ struct AnswerVariant {
   std::string second_answer{};
 };
 
-// The reader's turn in a round: a prepared position, a goal and a few moves. classroom/attack.h plays it.
+// The reader's turn in a round: a prepared position, a goal and a few moves. classroom/puzzle.h plays it.
 struct Puzzle {
   static constexpr std::size_t kMaxMoves = 4;
 

@@ -20,6 +20,14 @@ std::optional<Predicate> read_predicate(json::FieldReader& reader, const json::J
   return predicate;
 }
 
+std::string read_sentence(json::FieldReader& reader, const json::Json& object, const std::string& path,
+                          const char* usual) {
+  const char* other = std::string_view(usual) == "say" ? "says" : "say";
+  if (object.contains(usual) && object.contains(other))
+    reader.complain(path, R"(expected "say" or "says", but not both)");
+  return reader.text(object, path, object.contains(other) ? other : usual, kMaxWords, true);
+}
+
 std::vector<std::string> read_words(json::FieldReader& reader, const json::Json& root, const char* field,
                                     std::size_t most) {
   std::vector<std::string> all;

@@ -9,14 +9,28 @@
 
 namespace raftarium::lab {
 
+namespace {
+
+std::string in_lower_case(std::string text) {
+  for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return text;
+}
+
+}  // namespace
+
+std::vector<std::string> MoveKind::spellings() const {
+  std::vector<std::string> all{sim::describe(action), in_lower_case(button), in_lower_case(words)};
+  all.erase(std::unique(all.begin(), all.end()), all.end());
+  return all;
+}
+
 const MoveKind& Move::kind() const {
   return *std::find_if(kMoveKinds.begin(), kMoveKinds.end(),
                        [&](const MoveKind& one) { return one.action == action; });
 }
 
-std::string Move::label() const {
-  return base::text(kind().words, " S", server.value(),
-                    to == raft::kNone ? "" : base::text("→S", to.value()));
+std::string Move::label(const sim::Names& names) const {
+  return base::text(kind().words, ' ', names.of(server), to == raft::kNone ? "" : "→" + names.of(to));
 }
 
 sim::Command command_of(const Move& move) {
@@ -27,13 +41,22 @@ sim::Command command_of(const Move& move) {
   return command;
 }
 
-std::optional<Move> parse_move(std::string_view text) {
-  const Servers servers{sim::kMaxMembers};
-  const std::vector<std::string> words = base::words_in(text);
+std::optional<Move> parse_move(std::string_view text, const sim::Names& names) {
+  constexpr std::string_view kArrow = "→";
+  std::string plain(text);
+  if (const std::size_t at = plain.find(kArrow); at != std::string::npos)
+    plain.replace(at, kArrow.size(), " ");
+  const std::vector<std::string> words = base::words_in(plain);
+  const Servers servers{sim::kMaxMembers, names};
   for (const MoveKind& kind : kMoveKinds) {
     const bool has_two = kind.action == sim::Command::Kind::Drop;
-    if (words.size() != (has_two ? 3U : 2U) || words[0] != sim::describe(kind.action)) continue;
-    const Move move{kind.action, servers.find(words[1]), has_two ? servers.find(words[2]) : raft::kNone};
+    const std::size_t first_server = words.size() - std::min<std::size_t>(words.size(), has_two ? 2 : 1);
+    std::string verb;
+    for (std::size_t i = 0; i < first_server; ++i) verb += (i == 0 ? "" : " ") + words[i];
+    const std::vector<std::string> verbs = kind.spellings();
+    if (std::find(verbs.begin(), verbs.end(), in_lower_case(verb)) == verbs.end()) continue;
+    const Move move{kind.action, servers.find(words[first_server]),
+                    has_two ? servers.find(words.back()) : raft::kNone};
     if (move.server != raft::kNone && has_two == (move.to != raft::kNone)) return move;
   }
   return std::nullopt;
@@ -68,9 +91,9 @@ std::optional<Moves> moves_in_challenge(std::string_view text) {
 
 std::string to_challenge(const Moves& moves) { return base::base64url(to_link(moves)); }
 
-std::string labels_of(const Moves& moves) {
+std::string labels_of(const Moves& moves, const sim::Names& names) {
   std::string text;
-  for (const Move& move : moves) text += (text.empty() ? "" : ", ") + move.label();
+  for (const Move& move : moves) text += (text.empty() ? "" : ", ") + move.label(names);
   return text;
 }
 

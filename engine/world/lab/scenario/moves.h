@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/command.h"
+#include "sim/names.h"
 
 namespace raftarium::lab {
 
@@ -15,6 +16,8 @@ struct MoveKind {
   sim::Command::Kind action;  // its name is the move's in files and links
   const char* button;         // at the server or the message
   const char* words;          // before the server's name
+
+  std::vector<std::string> spellings() const;  // of these three, in lower case and each once
 };
 // "heal" reconnects a server, and "drop" loses all that is on its way from one server to another.
 inline constexpr std::array<MoveKind, 7> kMoveKinds{{{sim::Command::Kind::Put, "Write", "Write at"},
@@ -31,7 +34,7 @@ struct Move {
   raft::NodeId to{};  // of "drop"
 
   const MoveKind& kind() const;
-  std::string label() const;  // "Reconnect S1", "Drop S1→S5"
+  std::string label(const sim::Names& names = {}) const;  // "Reconnect S1", "Drop S1→S5"
   friend bool operator==(const Move&, const Move&) = default;
 };
 using Moves = std::vector<Move>;
@@ -39,13 +42,14 @@ using Moves = std::vector<Move>;
 // Not for a world: it only names the move.
 sim::Command command_of(const Move& move);
 
-// In a file: "crash S1" or "drop S1 S5". A link has dots in place of the spaces, and dashes between the moves.
-std::optional<Move> parse_move(std::string_view text);
+// In a file: "heal S1" or "drop S1 S5", or the move's label, or its button and its server. Only the case of names matters.
+std::optional<Move> parse_move(std::string_view text, const sim::Names& names = {});
+// A link has dots in place of the spaces, and dashes between the moves.
 std::optional<Moves> moves_in_link(std::string_view text);
 std::string to_link(const Moves& moves);
 // The same in base64url, so that the reader of a challenge's link does not see the attack.
 std::optional<Moves> moves_in_challenge(std::string_view text);
 std::string to_challenge(const Moves& moves);
-std::string labels_of(const Moves& moves);  // "Reconnect S1, Time out S1"
+std::string labels_of(const Moves& moves, const sim::Names& names = {});  // "Reconnect S1, Time out S1"
 
 }  // namespace raftarium::lab

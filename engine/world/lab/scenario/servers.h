@@ -1,5 +1,5 @@
 #pragma once
-// Servers: the servers that a file or a predicate may mention, by name or as S1, S2, ... Private to lab/.
+// Servers: the servers that a file or a predicate may mention, by name or as S1, S2, ...
 
 #include <cstddef>
 #include <string>

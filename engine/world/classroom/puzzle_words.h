@@ -1,5 +1,5 @@
 #pragma once
-// The captions of an attack (attack.h). Unlike the story's lines, they use only words that the reader has invented.
+// The captions of an attack (puzzle.h). Unlike the story's lines, they use only words that the reader has invented.
 
 #include <string>
 #include <vector>
@@ -30,16 +30,16 @@ class ConsequenceTeller {
   const std::vector<Consequence>& told() const { return told_; }
 
  private:
-  struct SeenEntry {
-    raft::Term term;
-    std::string text;  // "x = 1"
-    friend bool operator==(const SeenEntry&, const SeenEntry&) = default;
-  };
   struct SeenServer {
     bool runs = false;
     raft::Role role = raft::Role::Follower;
     raft::Term term{};
-    std::vector<SeenEntry> log{};
+    raft::Index first{};  // of the log, after its snapshot
+    raft::Index last{};
+    std::vector<raft::Entry> newest{};  // the last entries
+
+    const raft::Entry* entry(raft::Index index) const;  // null unless it is among them
+    std::string words_for(raft::Index from) const;      // the entries from there to the end
   };
   struct Seen {
     std::vector<SeenServer> servers;

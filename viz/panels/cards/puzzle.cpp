@@ -6,7 +6,7 @@
 namespace raftarium::viz {
 namespace {
 
-struct TurnKept {
+struct PuzzleKept {
   std::uint64_t listed = 0;  // id of the card that lists the possible moves
   bool was_typed = false;    // the last move was made with the keyboard, which also gets the next
 };
@@ -33,16 +33,16 @@ void lay_out_moves(const DockRoom& room, Column& column) {
   Ui& ui = room.ui;
   const Theme& theme = ui.theme();
   const Card& card = *room.chrome.card;
-  const lab::Moves& made = card.turn->made;
+  const lab::Moves& made = card.puzzle->made;
   const lab::Moves possible = room.selection.guide.moves.value_or(lab::Moves());
   const bool is_at_message = !possible.empty() && possible.front().to != raft::kNone;
-  std::uint64_t& listed = ui.kept<TurnKept>().listed;
+  std::uint64_t& listed = ui.kept<PuzzleKept>().listed;
   ChipFlow flow{column, ui.narrow() ? kTouchTarget : room.selection.presenting ? 32 : 38};
   const bool was_listed = listed == card.id;
-  for (std::size_t i = 0; i < card.turn->par; ++i) {
+  for (std::size_t i = 0; i < card.puzzle->par; ++i) {
     const bool is_next = i == made.size() && !possible.empty();
     const Words words =
-        i < made.size() ? Words(made[i].label())
+        i < made.size() ? Words(made[i].label(room.frame.names))
         : !is_next      ? Words("…")
                    : Words(ui.narrow() ? "Tap " : "Click ") + (is_at_message ? "a message" : "a server");
     const Pen pen = ui.medium(type::kBody + 1, is_next           ? theme.accent
@@ -51,16 +51,16 @@ void lay_out_moves(const DockRoom& room, Column& column) {
     const Rect box = flow.next(text_width(pen, words) + 52);
     if (i < made.size()) {
       fill(ui.list(), box, ink(theme.raised), box.h / 2);
-      outline(ui.list(), box, ink(card.turn->has_failed ? theme.warning : theme.line), box.h / 2);
+      outline(ui.list(), box, ink(card.puzzle->has_failed ? theme.warning : theme.line), box.h / 2);
       ui.region("card.made." + digits(i + 1), box);
       ui.read("Move " + digits(i + 1) + ": " + words);
     } else {
       outline(ui.list(), box, ink(is_next ? theme.accent : theme.line), box.h / 2);
     }
     if (is_next) {
-      if (std::exchange(ui.kept<TurnKept>().was_typed, false)) ui.focus_on("card.move");
+      if (std::exchange(ui.kept<PuzzleKept>().was_typed, false)) ui.focus_on("card.move");
       const Item it = ui.item("card.move", box);
-      ui.call("Choose move " + digits(i + 1) + " of " + digits(card.turn->par) + " from a list",
+      ui.call("Choose move " + digits(i + 1) + " of " + digits(card.puzzle->par) + " from a list",
               listed == card.id);
       if (it.hovered) fill(ui.list(), box, ink(theme.accent, Ui::kPointed), box.h / 2);
       if (it.focused) ui.ring(box);
@@ -74,10 +74,10 @@ void lay_out_moves(const DockRoom& room, Column& column) {
   if (listed != card.id || possible.empty()) return;
   flow.height = ui.narrow() ? kTouchTarget : 30;
   for (const lab::Move& move : possible) {
-    const std::string label = move.label();
+    const std::string label = move.label(room.frame.names);
     const Words name = "card.move." + Words(lab::to_link({move}));
     if (!ui.button(flow.next(ui.button_width(label)), {name, label, "", ""})) continue;
-    ui.kept<TurnKept>().was_typed = ui.has_focus(name);
+    ui.kept<PuzzleKept>().was_typed = ui.has_focus(name);
     room.commands.act(command_of(move));
   }
   flow.end_line();
@@ -85,24 +85,22 @@ void lay_out_moves(const DockRoom& room, Column& column) {
     ImGui::SetScrollY(ImGui::GetScrollY() + column.y - room.area.bottom());
 }
 
-void draw_turn_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row) {
+void draw_puzzle_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row) {
   const auto press = [&](const char* name, const std::string& label, std::string_view widest,
                          cmd::CardButton which, bool is_enabled) {
     const float width = std::min(row.w, ui.button_width(widest) + (ui.narrow() ? 0.0F : 12.0F));
     // A late click on Next or Skip must not give the solution away.
-    const bool stands_apart = which == cmd::CardButton::Next && !card.turn->is_playing && !ui.narrow();
+    const bool stands_apart = which == cmd::CardButton::Next && !card.puzzle->is_playing && !ui.narrow();
     const Rect box = stands_apart ? row.cut_right(width) : row.cut_left(width);
     row.cut_left(std::min(row.w, 6.0F));
-    const bool is_due = which == cmd::CardButton::Back && card.turn->has_failed;
+    const bool is_due = which == cmd::CardButton::Back && card.puzzle->has_failed;
     if (ui.button(box, {name, label, "", "", Icon::None,
                         is_due ? Button::Style::Primary : Button::Style::Plain, is_enabled}))
       commands.steer(which);
   };
-  const std::string& show = card.turn->show;
-  press("card.back", "Undo", "Undo", cmd::CardButton::Back, !card.turn->made.empty());
+  press("card.back", "Undo", "Undo", cmd::CardButton::Back, !card.puzzle->made.empty());
   press("card.hint", "Hint", "Hint", cmd::CardButton::Hint, true);
-  press("card.show", show, show.size() > 7 ? std::string_view(show) : "Show me", cmd::CardButton::Next,
-        true);
+  press("card.show", card.puzzle->is_playing ? "Skip" : "Show me", "Show me", cmd::CardButton::Next, true);
 }
 
 void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& column) {

@@ -1,4 +1,4 @@
-#include "classroom/attack_words.h"
+#include "classroom/puzzle_words.h"
 
 #include <algorithm>
 #include <utility>
@@ -9,6 +9,9 @@
 
 namespace raftarium::classroom {
 namespace {
+
+// Logs are compared after every instant, so only their ends are.
+constexpr std::uint64_t kComparedEntries = 50;
 
 // "S1", "S1 and S2", "S1, S2 and S3"
 std::string subjects_of(const sim::World& world, std::vector<lab::StepPoint> points) {
@@ -26,8 +29,24 @@ std::string assignment_in_words(const sim::Request& request) {
   return request.key() + " = " + request.written();
 }
 
+const raft::Entry* ConsequenceTeller::SeenServer::entry(raft::Index index) const {
+  if (newest.empty() || index < newest.front().index || index > last) return nullptr;
+  return &newest[static_cast<std::size_t>(index.value() - newest.front().index.value())];
+}
+
+std::string ConsequenceTeller::SeenServer::words_for(raft::Index from) const {
+  const auto words = [&](raft::Index index) {
+    const auto command = kv::decode(entry(index)->data);
+    return command && !command->key.empty() ? command->key + " = " + command->value : "an entry";
+  };
+  const std::uint64_t count = last.value() + 1 - from.value();
+  return count == 1                 ? words(from)
+         : count == 2               ? words(from) + " and " + words(last)
+         : count < kComparedEntries ? base::text(count, " entries")
+                                    : "many entries";
+}
+
 ConsequenceTeller::Seen ConsequenceTeller::look_at(const sim::World& world) {
-  constexpr std::uint64_t kMaxEntries = 50;
   Seen seen;
   for (const raft::NodeId id : world.members()) {
     const member::Member& member = world.member(id);
@@ -36,16 +55,13 @@ ConsequenceTeller::Seen ConsequenceTeller::look_at(const sim::World& world) {
     const raft::Status& status = member.status();
     server.role = status.soft_state.role;
     server.term = status.hard_state.term;
-    if (status.first_index.value() != 1 || status.last_index.is_zero() ||
-        status.last_index.value() > kMaxEntries)
-      continue;
-    for (const raft::Entry& entry :
-         member.node().entries(status.first_index, status.last_index + 1, raft::kNoLimit).entries) {
-      const auto command = kv::decode(entry.data);
-      server.log.push_back({entry.term, command && !command->key.empty()
-                                            ? command->key + " = " + command->value
-                                            : "an entry"});
-    }
+    server.first = status.first_index;
+    server.last = status.last_index;
+    if (server.last < server.first) continue;
+    const raft::Index from(std::max(server.first.value() + kComparedEntries, server.last.value() + 1) -
+                           kComparedEntries);
+    for (const raft::Entry& entry : member.node().entries(from, server.last + 1, raft::kNoLimit).entries)
+      server.newest.push_back(entry);
   }
   for (std::size_t i = 0; i < world.requests().size(); ++i)
     seen.requests.push_back(world.requests()[i].state);
@@ -73,22 +89,23 @@ void ConsequenceTeller::compare_roles(raft::NodeId id, const SeenServer& before,
 }
 
 void ConsequenceTeller::compare_logs(raft::NodeId id, const SeenServer& before, const SeenServer& now) {
-  const auto [lost, added] =
-      std::mismatch(before.log.begin(), before.log.end(), now.log.begin(), now.log.end());
-  const auto listed = [](auto from, auto to) {
-    std::string text = from->text;
-    return to - from == 1   ? text
-           : to - from == 2 ? text + " and " + (from + 1)->text
-                            : base::text(to - from, " entries");
-  };
-  const lab::StepPoint cells{id, raft::Index(static_cast<std::uint64_t>(added - now.log.begin()) + 1),
-                             raft::Index(now.log.size())};
-  if (lost != before.log.end() && added != now.log.end()) {
-    add("replace", " " + listed(lost, before.log.end()) + " with " + listed(added, now.log.end()), cells);
-  } else if (lost != before.log.end()) {
-    add("delete", " " + listed(lost, before.log.end()), {id});
-  } else if (added != now.log.end()) {
-    add("store", " " + listed(added, now.log.end()), cells);
+  // An entry that only one of them still has may be in the other's snapshot, so it is no difference.
+  raft::Index differs = std::min(before.last, now.last) + 1;
+  for (const raft::Entry& entry : now.newest) {
+    const raft::Entry* former = before.entry(entry.index);
+    if (former != nullptr && (former->term != entry.term || former->data != entry.data))
+      differs = std::min(differs, entry.index);
+  }
+  if (now.first > differs)
+    add("store", base::text(" a snapshot up to index ", now.first.value() - 1), {id});
+  const raft::Index lost = std::max(differs, before.first);
+  const raft::Index added = std::max(differs, now.first);
+  if (lost <= before.last && added <= now.last) {
+    add("replace", " " + before.words_for(lost) + " with " + now.words_for(added), {id, added, now.last});
+  } else if (lost <= before.last) {
+    add("delete", " " + before.words_for(lost), {id});
+  } else if (added <= now.last) {
+    add("store", " " + now.words_for(added), {id, added, now.last});
   }
 }
 

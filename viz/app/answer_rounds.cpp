@@ -1,0 +1,219 @@
+// The buttons of a round: its puzzle, its question, and the search at the chapter's end.
+
+#include <algorithm>
+#include <utility>
+
+#include "classroom/answer_check.h"
+#include "classroom/course.h"
+#include "viz/app/answer_activity.h"
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+namespace {
+
+using Solver = classroom::AnswerPosition::Solver;
+
+std::optional<lab::Move> move_of(const sim::Command& command, const lab::Moves& possible,
+                                 const sim::World& world) {
+  lab::Move wanted{command.kind, command.node};
+  for (const auto& [id, flight] : world.flights()) {
+    if (id == command.message) wanted = {command.kind, flight.from(), flight.to()};
+  }
+  // The client's own button names no server.
+  const bool is_for_anyone = command.kind == sim::Command::Kind::Put &&
+                             (command.node == raft::kNone || command.node == sim::kTheLeader);
+  const auto found = std::find_if(possible.begin(), possible.end(), [&](const lab::Move& move) {
+    return move == wanted || (is_for_anyone && move.action == command.kind) ||
+           (command.message == 0 && move == lab::Move{command.kind, command.node, command.peer});
+  });
+  const bool is_one_link = command.kind == sim::Command::Kind::Heal && command.peer != raft::kNone;
+  return found != possible.end() && !is_one_link ? std::optional(*found) : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<RoundScene> AnswerActivity::scene() const {
+  if (!is_round() || phase() == Phase::Detour) return std::nullopt;
+  return scene_of(*played_, phase() == Phase::Running);
+}
+
+bool AnswerActivity::has_won() const {
+  return scene() == RoundScene::Question && played_->attack && stop().variant == spec().usual;
+}
+
+bool AnswerActivity::offers_search() const {
+  return scene() == RoundScene::Search && host_.search && !verdict_ &&
+         classroom::attack_refusal(*card_.answer).empty();
+}
+
+// Shows the consequences from move `shown_from` on, or their end if there is no such move.
+void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from) {
+  to.moves = std::move(moves);
+  to.step = to.first = std::nullopt;
+  auto played = classroom::play_answer(*card_.answer, std::move(to));
+  if (!played) return bench().say(played.error().message, true);
+  classroom::AnswerPosition& position = played->position;
+  const classroom::Attack& attack = *played->attack;
+  position.hint.reset();
+  if (shown_from < attack.moves.size()) position.step = attack.first_steps[shown_from];
+  if (position.solver != Solver::ShowMe) position.solver = attack.wins ? Solver::Reader : Solver::Unknown;
+  if (position.solver == Solver::Reader && card_.is_built_in())
+    work_.note_followed(classroom::key_of_own_attack(*card_.answer));
+  played_ = std::move(*played);
+  open_run();
+  approach(Arrival::AtOnce);
+}
+
+// A friend's attack may have been found against other rules.
+void AnswerActivity::show_solution() {
+  classroom::AnswerPosition to = position();
+  to.solver = Solver::ShowMe;
+  const auto friends = classroom::play_attack(*card_.answer, to.friends_moves);
+  go_to_moves(to, friends && friends->wins ? to.friends_moves : played_->puzzle().solution, 0);
+}
+
+bool AnswerActivity::next_in_round() {
+  if (scene() == RoundScene::Consequences) {
+    const std::vector<std::size_t>& firsts = played_->attack->first_steps;
+    const auto next_move =
+        std::upper_bound(firsts.begin(), firsts.end(), step() + (phase() == Phase::Running ? 0 : 1));
+    skip_to(next_move != firsts.end() ? *next_move - 1 : played_->last_step());
+  } else if (scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack) {
+    show_solution();
+  } else if (!offers_search()) {
+    return false;
+  } else if (!search_progress_) {
+    search_progress_ = text::kSearchBegins;
+    host_.search(lab::verdict_request(played_->run.scenario.cluster));
+    show_step();
+  }
+  return true;
+}
+
+bool AnswerActivity::back_in_round() {
+  if (!scene()) return false;
+  classroom::AnswerPosition to = position();
+  if (scene() == RoundScene::Question && to.first) {
+    to.first.reset();
+    go(std::move(to), Arrival::AtOnce);
+  } else if ((is_in_puzzle(*scene()) || has_won()) && !to.moves->empty()) {
+    lab::Moves moves = played_->moves_so_far();
+    if (!moves.empty()) moves.pop_back();
+    go_to_moves(std::move(to), std::move(moves), lab::Puzzle::kMaxMoves);
+  } else if (classroom::stop_before(spec(), stop())) {
+    return false;
+  } else {
+    to.step = to.hint = std::nullopt;
+    to.moves.reset();
+    go(std::move(to), Arrival::AtOnce);
+  }
+  return true;
+}
+
+bool AnswerActivity::hint_in_round() {
+  if (has_won() && !position().moves->empty()) {
+    skip_to(played_->attack->first_steps.front());
+    return true;
+  }
+  if (!scene() || !is_in_puzzle(*scene())) return false;
+  hints_seen_ = std::max(hints_seen_, position().hint ? *position().hint + 1 : 0);
+  played_->position.hint = std::min(hints_seen_++, played_->puzzle().hints.size());
+  show_step();
+  return true;
+}
+
+void AnswerActivity::choose_option(std::size_t number) {
+  const std::vector<classroom::PlayedAnswer::Option> options = played_->options();
+  if (scene() != RoundScene::Question || number >= options.size()) return;
+  const std::size_t variant = options[number].variant;
+  if (options[number].asks_more) {
+    classroom::AnswerPosition to = position();
+    to.first = variant;
+    return go(std::move(to), Arrival::AtOnce);
+  }
+  // A reader who returns to a round knows its answer.
+  if (!spec().variants[variant].adds.empty() && position().tried.empty() && card_.is_built_in() &&
+      !bench().chrome().is_done(item().key()))
+    work_.note_followed(classroom::key_of_first_try(*card_.answer));
+  go(classroom::first_stop(spec(), variant), Arrival::Plays);
+}
+
+void AnswerActivity::arrive_in_round() {
+  constexpr double kGlanceS = 0.6;
+  constexpr double kLettersPerS = 30;
+  if (scene_of(*played_, false) == RoundScene::Question && stop().variant != spec().usual)
+    played_->position.tried.insert(stop().variant);
+  const std::vector<classroom::PlayedAnswer::Option> options = played_->options();
+  highlighted_ = 0;
+  while (highlighted_ + 1 < options.size() && options[highlighted_].has_failed) ++highlighted_;
+  unread_s_ = kGlanceS + static_cast<double>(played_->variant().steps[step()].says.size()) / kLettersPerS;
+  is_holding_ = false;
+}
+
+bool AnswerActivity::takes_remote() {
+  if (!presents_ || scene() != RoundScene::Question) return false;
+  choose_option(highlighted_);
+  return true;
+}
+
+bool AnswerActivity::takes_command(const sim::Command& command) {
+  watch_user();
+  if (!scene() || !(is_in_puzzle(*scene()) || has_won())) return false;
+  const bool awaits_move = scene() == RoundScene::AwaitsMove;
+  if (const auto move =
+          awaits_move ? move_of(command, played_->attack->next, timeline().world()) : std::nullopt) {
+    lab::Moves moves = *position().moves;
+    moves.push_back(*move);
+    go_to_moves(position(), moves, moves.size() - 1);
+  } else {
+    bench().say(awaits_move ? "That is no move in this turn. Click a server to see its moves."
+                : scene() == RoundScene::Consequences
+                    ? "Your last move is still playing."
+                    : "You have no move left. Go back one to try another.",
+                false);
+  }
+  return true;
+}
+
+// Time stands still while a caption is read, so Play means "hold this one" there, and "go on" the second time.
+void AnswerActivity::play_consequences(double real_s) {
+  if (bench().playback().playing()) {
+    bench().playback().pause();
+    is_holding_ = !is_holding_;
+    show_step();
+  }
+  if (is_holding_) return;
+  bench().wake();
+  unread_s_ -= real_s;
+  if (unread_s_ > 0) return;
+  // A move itself takes no time, so there is nothing to play before its step.
+  const std::vector<std::size_t>& firsts = played_->attack->first_steps;
+  const bool is_move = std::binary_search(firsts.begin(), firsts.end(), step() + 1);
+  go(classroom::AnswerStop{spec().usual, step() + 1}, is_move ? Arrival::AtOnce : Arrival::Plays);
+}
+
+void AnswerActivity::show_promise() {
+  Guidance& guide = bench().selection().guide;
+  guide.promise.clear();
+  if (!played_->attack || (stop().variant != spec().usual && &played_->variant() != spec().right_option()))
+    return;
+  const sim::Request* write = classroom::promised_write(played_->puzzle(), timeline().world());
+  if (write != nullptr && write->state == sim::RequestState::Committed)
+    guide.promise = write->key() + "=" + write->written() + " is saved";
+  guide.is_promise_broken = has_won();
+}
+
+void AnswerActivity::searched(const std::string& report, bool done) {
+  if (!search_progress_) return;
+  search_progress_ = report;
+  if (done) {
+    search_progress_.reset();
+    auto verdict = lab::parse_verdict(report);
+    if (verdict) verdict_ = std::move(*verdict);
+    if (!verdict) bench().say(report, true);
+  }
+  if (scene() == RoundScene::Search) show_step();
+  bench().wake();
+}
+
+}  // namespace raftarium::viz
