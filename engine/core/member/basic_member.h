@@ -58,7 +58,9 @@ struct Configured {
 };
 
 // A committed entry that this release cannot decode, for example from a newer release. It is skipped and changes
-// nothing.
+// nothing. A snapshot would make that permanent, so the member adopts none of its own until the program has heard of
+// the entry and goes on: until pump() gets an output whose `not_understood` is empty, or is called an election timeout
+// later. A program that ends before that finds the entry in its log after an upgrade.
 struct NotUnderstood {
   raft::EntryId id;
   std::string why;
@@ -189,10 +191,12 @@ class BasicMember {
   // Last resort after a majority is lost for good, like etcd's --force-new-cluster. Makes this member the only voter,
   // and stops it. Then call restart(). Entries that it never received are lost. Entries not known to be committed are
   // dropped, unless it cannot know: in the paper's dialect, and as a joiner that has not caught up. The other members
-  // must not start again with their old disks. Fails while a sync is under way. REQUIRES: running().
+  // must not start again with their old disks. Fails while a sync is under way, and if it needs a snapshot after it has
+  // skipped an entry itself. REQUIRES: running().
   base::Status force_alone() noexcept;
   // Makes a snapshot of everything that is committed, and stops the member. After restart() its log begins behind that
-  // snapshot, so every new member gets a snapshot, whatever its own Options::first says. REQUIRES: running().
+  // snapshot, so every new member gets a snapshot, whatever its own Options::first says. Fails if it skips an entry
+  // that no pump() has reported. REQUIRES: running().
   base::Status replace_log_by_snapshot() noexcept;
   // The disk error because of which a running member does nothing more, or nullopt.
   const std::optional<base::Error>& failure() const { return failure_; }
@@ -261,12 +265,14 @@ class BasicMember {
   bool wants_snapshot() const { return snapshot_wanted_ && !snapshot_begun_ && !received_ && !failure_; }
   // REQUIRES: wants_snapshot().
   SnapshotWork begin_snapshot() noexcept;
+  // Leaves the snapshot to a later pump() if it has to wait (NotUnderstood).
   // REQUIRES: called once for each begin_snapshot(), unless the member has crashed since.
   void finish_snapshot(const SnapshotWork& work, const base::Result<std::uint64_t>& written,
                        Output& output);
 
   // Makes a snapshot now, and shortens the log to the policy's keep_entries. Returns false if the last snapshot is as
   // new, or if the disk fails. If a new member needs the snapshot, the member tries again in each election timeout.
+  // Also returns false if the snapshot has to wait (NotUnderstood). A later pump() then makes it.
   bool make_snapshot(Output& output) noexcept;
   // Runs the Ready loop until there is nothing left to do, and adds the results to `output`.
   void pump(Output& output) noexcept;
@@ -276,7 +282,7 @@ class BasicMember {
   // Whether pump() would do nothing, as after most ticks.
   bool is_quiet() const {
     return !node_->has_ready() && recorder_.events.empty() && answers_.empty() && requests_.is_quiet() &&
-           !wants_sync() && !failure_ && !owes_snapshot();
+           !wants_sync() && !failure_ && !owes_snapshot() && !is_skip_ignored();
   }
   // REQUIRES: wants_sync().
   storage::Wal::SyncTicket begin_sync();
@@ -392,6 +398,9 @@ class BasicMember {
   void recall_former_self(Output& output);
   void skip_to(raft::Index index);
   void skip(const raft::Entry& entry, const base::Error& why, Output& output);
+  bool is_skip_ignored() const { return unheard_ && unheard_->ticks >= config_.election_ticks; }
+  void accept_skips(Output& output);
+  base::Error unheard_error() const;
   void take_addresses(const std::vector<raft::Address>& news, const raft::ConfState& configuration);
   bool may_ask() const;
   raft::Index ask(ReadMode mode, std::uint64_t context);
@@ -458,6 +467,14 @@ class BasicMember {
   raft::Index snapshot_tried_;       // index of the last attempt, successful or not
   bool snapshot_wanted_ = false;     // SnapshotPolicy::beside
   bool snapshot_begun_ = false;
+  // The first skipped entry that the program may not have heard of, and the snapshots that wait for that.
+  struct Unheard {
+    raft::Index index;
+    int ticks = 0;                            // since it was skipped
+    bool wants_snapshot = false;              // make_snapshot() was called
+    std::optional<raft::Snapshot> written{};  // finish_snapshot() was called
+  };
+  std::optional<Unheard> unheard_;
   raft::Index forgotten_to_;           // the log in memory is shortened up to here, a little at a time
   bool joiner_waits_ = false;          // a new member needs a snapshot whose configuration includes it
   std::uint64_t ticks_ = 0;            // since reads were last repeated

@@ -140,6 +140,7 @@ BasicMember<M>::BasicMember(std::in_place_t /*tag*/, Other&& other)
       snapshot_tried_(std::forward<Other>(other).snapshot_tried_),
       snapshot_wanted_(std::forward<Other>(other).snapshot_wanted_),
       snapshot_begun_(std::forward<Other>(other).snapshot_begun_),
+      unheard_(std::forward<Other>(other).unheard_),
       forgotten_to_(std::forward<Other>(other).forgotten_to_),
       joiner_waits_(std::forward<Other>(other).joiner_waits_),
       ticks_(std::forward<Other>(other).ticks_),
@@ -179,6 +180,7 @@ BasicMember<M>& BasicMember<M>::operator=(BasicMember other) noexcept {
   snapshot_tried_ = other.snapshot_tried_;
   snapshot_wanted_ = other.snapshot_wanted_;
   snapshot_begun_ = other.snapshot_begun_;
+  unheard_ = std::move(other.unheard_);
   forgotten_to_ = other.forgotten_to_;
   joiner_waits_ = other.joiner_waits_;
   ticks_ = other.ticks_;
@@ -216,6 +218,7 @@ void BasicMember<M>::crash() noexcept {
   snapshot_tried_ = {};
   snapshot_wanted_ = false;
   snapshot_begun_ = false;
+  unheard_.reset();
   forgotten_to_ = {};
   joiner_waits_ = false;
 }
@@ -405,7 +408,8 @@ bool BasicMember<M>::tick() noexcept {
     something = write_waiting() || something;
     something = retry_joiner_snapshot() || something;
   }
-  return something || !requests_.is_quiet();
+  if (unheard_ && !is_skip_ignored()) ++unheard_->ticks;
+  return something || unheard_ || !requests_.is_quiet();
 }
 
 // Whether a read can be started. A leader must first commit in its term to know what is committed (§8; etcd 7331).
@@ -445,6 +449,7 @@ void BasicMember<M>::skip_to(raft::Index index) {
 template <StateMachine M>
 void BasicMember<M>::skip(const raft::Entry& entry, const base::Error& why, Output& output) {
   output.not_understood.push_back({entry.id(), why.message});
+  if (!unheard_) unheard_ = Unheard{entry.index};
   skip_to(entry.index);
 }
 
@@ -564,6 +569,8 @@ void BasicMember<M>::report_reconnected(raft::NodeId peer) noexcept {
 template <StateMachine M>
 void BasicMember<M>::pump(Output& output) noexcept {
   forget(kForgottenAtATime);
+  // An output that still holds a report may be unread, as in a loop that pumps and syncs until nothing is left.
+  if (unheard_ && (output.not_understood.empty() || is_skip_ignored())) accept_skips(output);
   if (owes_snapshot() && !failure_) make_snapshot(output);
   while (!failure_) {
     if (requests_.has_unasked() && may_ask()) {

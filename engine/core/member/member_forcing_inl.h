@@ -65,6 +65,7 @@ base::Status BasicMember<M>::write_forced_log() {
 // in one of those. So its new cluster begins with a snapshot at that index.
 template <StateMachine M>
 base::Status BasicMember<M>::skip_predecessor(raft::Term term) {
+  if (unheard_) return unheard_error();
   skip_to(raft::Index(node_->incarnation().value() - 1));
   raft::ConfState alone{.voters = {id()}};
   take_addresses({}, alone);
