@@ -21,6 +21,7 @@ struct Design {
   Program program = Program::Store;
   Settings settings;
   Setup setup;
+  bool upgrades = false;  // some machines begin with OldRegister, while others already take the new command
   bool has_members() const { return program == Program::Store || program == Program::OwnMachine; }
 };
 
@@ -41,8 +42,39 @@ Design draw_design(std::uint64_t seed) {
                   .pauses = !has_leases(config),
                   .has_one_key = design.program != Program::Store,
                   .loses_leader = dice.coin()};
+  design.upgrades = design.program == Program::OwnMachine && design.setup.crashes && dice.coin();
   return design;
 }
+
+// As in the guide, it ends when it hears of a command that it does not know.
+class OldProcess : public MemberProcess<OldRegister> {
+ public:
+  using MemberProcess::MemberProcess;
+  void check_machine() const override {
+    run_.referee.check_machine<Register>(host().id, member().machine(), applied());
+  }
+
+ private:
+  void pump() override {
+    member().pump(output_);
+    if (output_.not_understood.empty()) return;
+    for (std::uint32_t calls = run_.dice.below(4); calls > 0; --calls) work_before_reading_output();
+    run_.referee.trace(host().id, base::text("does not know entry ", output_.not_understood[0].id.index));
+    output_.not_understood.clear();
+    end(run_.dice.one_of({Ending::Killed, Ending::PowerFailure}));
+  }
+
+  void work_before_reading_output() {
+    if (member().wants_snapshot()) {
+      const Member::SnapshotWork work = member().begin_snapshot();
+      member().finish_snapshot(work, work.write(disk_), output_);
+    } else if (run_.dice.coin()) {
+      member().make_snapshot(output_);
+    } else {
+      member().pump(output_);
+    }
+  }
+};
 
 class LibraryRun : public Run {
  public:
@@ -59,12 +91,14 @@ class LibraryRun : public Run {
     std::shared_ptr<AppliedState> database{};
     std::shared_ptr<Process> outdated{};  // the last process with earlier settings
     std::optional<storage::MemoryDisk> backup{};
+    bool has_old_release = false;
   };
 
   Machine new_machine() {
     Machine machine{design_.settings};
     draw_options(Drawn::PerStart, machine.settings, dice);
     if (design_.program == Program::CoreWithDatabase) machine.database = std::make_shared<AppliedState>();
+    machine.has_old_release = design_.upgrades && dice.coin();
     return machine;
   }
 
@@ -73,6 +107,11 @@ class LibraryRun : public Run {
     auto& [config, options] = machine.settings;
     if (dice.one_in(4)) {
       draw_options(Drawn::PerStart, machine.settings, dice);
+      machine.outdated = host.process;
+    }
+    if (machine.has_old_release && host.process != nullptr && (is_calm() || dice.one_in(3))) {
+      referee.trace(host.id, "is upgraded");
+      machine.has_old_release = false;
       machine.outdated = host.process;
     }
     // Without a vote file, only a new start gets a new life from this run.
@@ -94,6 +133,9 @@ class LibraryRun : public Run {
       options_.on_start({host.process ? host.process->state().config() : config, options});
     if (design_.program == Program::Store)
       return make_member<member::StoreMachine>(host, machine.settings, before);
+    if (machine.has_old_release)
+      return std::make_shared<OldProcess>(*this, host, config, options,
+                                          static_cast<const OldProcess*>(before));
     if (design_.program == Program::OwnMachine)
       return make_member<Register>(host, machine.settings, before);
     return std::make_shared<NodeProcess>(*this, host, config, options, machine.database);
@@ -107,11 +149,16 @@ class LibraryRun : public Run {
 
   void operate() override {
     if (design_.has_members() && dice.one_in(8)) return back_up_or_restore(host(any_host()));
+    if (design_.upgrades && dice.one_in(8)) return stop_for_upgrade(host(any_host()));
     const raft::Config& config = design_.settings.config;
     if (is_legacy(design_.settings) || config.disable_conf_change_validation) return;
     // Without these two, an id must not be used twice.
     if (config.number_stays && config.join_caught_up && replace_machine(host(any_host()))) return;
     change_membership();
+  }
+
+  void stop_for_upgrade(const Host& host) {
+    if (host.runs() && machines_.at(host.id.value() - 1).has_old_release) host.process->end(Ending::Killed);
   }
 
   // A restore brings back all files but the vote file, on another host, so that this cluster stays correct.

@@ -8,6 +8,7 @@
 #include <optional>
 #include <sstream>
 #include <string>
+#include <utility>
 
 #include "base/text.h"
 #include "kv/store.h"
@@ -70,6 +71,24 @@ class Register {
   std::string value_ = "unwritten";
   std::int64_t version_ = 0;  // 0: the key does not exist
   std::map<std::uint64_t, std::uint64_t> sequences_;
+};
+
+// The same program's older release, which does not know the command Delete.
+struct OldRegister : Register {
+  static base::Result<Command> decode(const base::Bytes& bytes) {
+    auto command = Register::decode(bytes);
+    if (command && command->kind == Command::Kind::Delete) return base::Error{"unknown command"};
+    return command;
+  }
+  static base::Status check(const Command& command) {
+    if (command.kind == Command::Kind::Delete) return base::Error{"unknown command"};
+    return Register::check(command);
+  }
+  static base::Result<OldRegister> load(base::PartSource& source) {
+    auto loaded = Register::load(source);
+    if (!loaded) return loaded.error();
+    return OldRegister{std::move(*loaded)};
+  }
 };
 
 }  // namespace raftarium::simulation
