@@ -71,9 +71,7 @@ struct Bank {
   static base::Result<Command> decode(const base::Bytes& bytes) {
     base::ByteReader in(bytes.view());
     Command command{std::string(in.text()), static_cast<std::int32_t>(in.u32())};
-    // After an Error, this member would skip the command and differ for good. Ending leaves it in the log.
-    if (!in.ok() || !in.at_end())
-      throw std::runtime_error("unknown command in the log; upgrade this member");
+    if (!in.ok() || !in.at_end()) return base::Error{"unknown command"};
     return command;
   }
   Outcome apply(std::uint64_t /*index*/, const Command& command) {
@@ -198,8 +196,9 @@ class Server {
     Member::Output output;
     member_.pump(output);
     if (member_.failure()) fail(member_.failure()->message);
+    // Another pump() could save a snapshot without that entry. Ending now leaves the entry in the log.
     for (const member::NotUnderstood& entry : output.not_understood)
-      fail("skipped an entry, so keep this folder, and replace this member: " + entry.why);
+      fail("skipped an entry, so upgrade this member: " + entry.why);
     for (const std::string& why : output.refused_snapshots) std::cerr << why << '\n';
     for (const raft::Address& address : member_.addresses()) peer(address.node).configured = address.text;
     for (const raft::Message& message : output.messages) send(message);

@@ -212,7 +212,7 @@ def test_an_outdated_member_stops_at_a_new_command_and_continues_after_its_upgra
     leader = bank.leader()
     assert bank.ask(leader, "deposit ann 1000") == "ok"
     bank.start(3, new=True)
-    assert bank.exit_status(3) == -signal.SIGABRT and "upgrade this member" in bank.errors(3)
+    assert bank.exit_status(3) == 1 and "upgrade this member" in bank.errors(3)
     bank.start(3, program=changed)
     assert bank.all_have(1001)
     assert bank.ask(leader, "deposit ann 13") == ""

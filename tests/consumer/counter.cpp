@@ -89,6 +89,7 @@ int main(int argc, char** argv) {
   one.read(member::ReadMode::Linearizable, {});
   work();
   if (one.failure()) return fail(one.failure()->message);
+  if (!output.not_understood.empty()) return fail("skipped an entry: " + output.not_understood[0].why);
   if (output.answers.empty()) return fail("the read got no answer");
   std::cout << output.answers.front().result << "\n";
 }
