@@ -5,7 +5,7 @@ import pytest
 
 from command_line import read_json, write
 
-CORRECTED = pathlib.Path(__file__).resolve().parent / "fifth/corrected"
+CORRECTED = {file.stem: file for file in pathlib.Path(__file__).resolve().parent.glob("*/corrected/*")}
 MEMBERSHIP = {"stranded_joiner", "outdated_joiner", "sole_voter_read"}
 # The corrections that concern each recording.
 RECORDINGS = {
@@ -13,10 +13,12 @@ RECORDINGS = {
     "offered_snapshot_strands_joiner": MEMBERSHIP,
     "replaced_then_forced_alone": {"wipe_before_removal", "forced_cluster", *MEMBERSHIP},
     "sole_voter_joint_read": MEMBERSHIP,
+    "torn_overwrite": {"torn_entry"},
+    "torn_snapshot": {"torn_entry"},
     "wipe_before_removal": {"wipe_before_removal", *MEMBERSHIP},
 }
 OTHER_DIGEST = "0123456789abcdef"
-SENTENCE = "The engine has been corrected since release 5. If that release or an earlier one recorded this run"
+SENTENCE = "The engine has been corrected since release {}. If that release or an earlier one recorded this run"
 
 
 def action(at, do, **fields):
@@ -50,17 +52,17 @@ def check_message(call, file, expected):
     corrections = call.json(["run", "--json", file], None)["corrections"]
     assert sorted(one["name"] for one in corrections) == sorted(expected)
     story = call(["run", "--quiet", file], None).stdout
-    assert (SENTENCE in story) == bool(expected)
+    assert (SENTENCE.format(9 if "torn_entry" in expected else 5) in story) == bool(expected)
     assert all(one["what"] in story for one in corrections)
 
 
 def test_every_recording_is_listed():
-    assert {file.stem for file in CORRECTED.iterdir()} == set(RECORDINGS)
+    assert set(CORRECTED) == set(RECORDINGS)
 
 
 @pytest.mark.parametrize("name", RECORDINGS)
 def test_recording_of_a_bug_differs_and_names_the_corrections(call, name):
-    file = CORRECTED / f"{name}.json"
+    file = CORRECTED[name]
     assert call.json(["run", "--json", file], None)["digest"] != read_json(file)["recording"]["digest"]
     check_message(call, file, RECORDINGS[name])
 

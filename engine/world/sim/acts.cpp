@@ -346,11 +346,12 @@ void World::jump(Replica& r, TimeUs by_us) {
   pump(r);
 }
 
+// REQUIRES: with Torn, the last event is that of the crash.
 void World::stop(Replica& r, member::Unsynced unsynced) {
   if (unsynced == member::Unsynced::Torn && r.sync && r.sync->is_torn) {
     storage::MemoryDisk written = r.machine.simulated()->without_faults();
     r.machine.crash(member::Unsynced::Lost, random(r.streams.crash).generator());
-    keep_half_of_last_entries(written, *r.machine.simulated());
+    keep_half_of_last_entries(written, *r.machine.simulated(), events_.back());
   } else {
     r.machine.crash(unsynced, random(r.streams.crash).generator());
   }

@@ -207,7 +207,7 @@ struct Command {
     RemoveServer,  // node (kNone: a failed or the last follower) hands over if it leads, and leaves
     Configure,     // node is restarted with `settings`; kNone: every server, one after the other
     Decide,        // when `message` arrives, its receiver does as `choice` says
-    TearWrite,     // node loses power while it writes its next entry, of which only a part reaches the disk
+    TearWrite,     // node loses power during its next sync of entries, whose last record is torn
   };
   Kind kind = Kind::HealAll;
   raft::NodeId node{};

@@ -31,7 +31,7 @@ enum class TransferReason : std::uint8_t { None, Priority, Removal, Restart };
 
 struct Event {
   enum class Kind : std::uint8_t {
-    Acted,            // a command took effect: `command`
+    Acted,            // a command took effect: `command`; message_index, message_entries: torn entries
     ActRefused,       // a scheduled command was refused: `command`, `text`
     Raft,             // the core of `node` reports `raft`
     Sent,             // a message left `node` for `peer`

@@ -393,8 +393,8 @@ ActionRow make_row(Kind kind) {
       return {"tear_write",
               {node},
               " {node}",
-              "{node} will lose power while it writes its next entry.",
-              "Only a part of that record will reach its disk."};
+              "{node} will lose power during its next sync of entries.",
+              "Only a part of the last record in that sync will reach its disk."};
     case Kind::Damage:
       return {"damage",
               {node,

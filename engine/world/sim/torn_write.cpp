@@ -14,6 +14,8 @@ struct LastEntries : storage::WalVisitor {
   std::string file;
   std::ptrdiff_t begin = 0;
   std::ptrdiff_t middle = 0;  // of its payload
+  raft::Index first;
+  std::uint32_t count = 0;
 
   base::Status segment(const storage::SegmentHeader& /*header*/) override { return {}; }
   base::Status save(const std::vector<storage::WalRecord>& records) override {
@@ -22,6 +24,9 @@ struct LastEntries : storage::WalVisitor {
       file = storage::segment_name(record.sequence);
       begin = static_cast<std::ptrdiff_t>(record.offset);
       middle = begin + static_cast<std::ptrdiff_t>(storage::kRecordHeaderBytes + record.header.length / 2);
+      const storage::EntriesReader entries(record.payload);
+      first = entries.first();
+      count = entries.count();
     }
     return {};
   }
@@ -29,7 +34,7 @@ struct LastEntries : storage::WalVisitor {
 
 }  // namespace
 
-void keep_half_of_last_entries(storage::MemoryDisk& written, storage::MemoryDisk& disk) {
+void keep_half_of_last_entries(storage::MemoryDisk& written, storage::MemoryDisk& disk, Event& crash) {
   LastEntries last;
   const auto segments = storage::list_segments(written.names());
   if (!segments || !storage::read_wal(written, *segments, std::nullopt, last) || !disk.exists(last.file))
@@ -41,6 +46,8 @@ void keep_half_of_last_entries(storage::MemoryDisk& written, storage::MemoryDisk
     return;
   std::copy_n(bytes.begin(), last.middle, kept.begin());
   disk.set_contents(last.file, kept);
+  crash.message_index = last.first;
+  crash.message_entries = last.count;
 }
 
 }  // namespace raftarium::sim

@@ -17,6 +17,19 @@ namespace raftarium::sim {
 
 using raft::NodeId;
 
+namespace {
+
+// Whether the log ends with an entry that is not durable. It may replace another one, so its index does not tell. A
+// snapshot from the leader is not an entry.
+bool has_unsynced_entry(const member::Member& member) {
+  const raft::Index last = member.node().last_index();
+  return last >= member.node().first_index() &&
+         (last > member.storage().last_index() ||
+          member.node().term_of(last).term != member.storage().term(last).term);
+}
+
+}  // namespace
+
 // Disks. Most members continue while their disk syncs, and finish what depended on the sync when it ends. A member
 // with blocking storage does nothing until then, and arriving work queues up.
 //
@@ -29,14 +42,14 @@ void World::run(Replica& r, member::Output& output) {
   r.member().pump(output);
   while (r.member().wants_sync() && r.group_left == 0) {
     const storage::Wal::SyncTicket ticket = r.member().begin_sync();
-    const bool is_torn =
-        r.tears_next_write && r.member().node().last_index() > r.member().storage().last_index();
-    const TimeUs wait_us = std::max(draw_sync_us(r, r.streams.sync), is_torn ? kShortestTornSyncUs : 0);
+    const bool is_torn = r.tears_next_write && has_unsynced_entry(r.member());
+    const TimeUs disk_us = draw_sync_us(r, r.streams.sync);
+    if (disk_us > 0) faults_.add(Fault::SlowSync);
+    const TimeUs wait_us = std::max(disk_us, is_torn ? kShortestTornSyncUs : 0);
     if (r.blocks && r.waiting.size() >= kBacklog)
       checkers_.hit(KnownBug::NoGroupCommit, r.member().id(), now_us_);
     r.sync = {ticket, now_us_ + wait_us, is_torn};
     if (wait_us > 0) {
-      faults_.add(Fault::SlowSync);
       r.blocks = config_.of(r.member().id()).blocking_storage;
       r.takes_turns = r.takes_turns || r.blocks;
       return push(r.sync->ends_us, Due::Kind::Sync, r.member().id().value(), r.start);

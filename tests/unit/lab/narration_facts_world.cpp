@@ -147,12 +147,25 @@ bool names_last(const Said& s, const std::vector<const sim::Request*>& writes) {
          s.words.text.front().substr(0, 30) == request_words(**last).substr(0, 30);
 }
 
+// The entries were the end of its log. A restart cuts them off, and keeps the entry before them.
+bool tears_entries(const Said& s) {
+  sim::World world = s.after;
+  if (!world.apply({.kind = Kind::Restart, .node = who(s)}) || !runs(world, who(s))) return false;
+  return world.member(who(s)).storage().report().torn.has_value() &&
+         status(s.before, who(s)).last_index.value() == s.words.n.back() &&
+         status(world, who(s)).last_index.value() + 1 >= s.words.n.front();
+}
+
 constexpr Sentence kWorld[] = {
     {"No effect ({*}): {*}.", [](const Said& s) { return told(s, sim::Event::Kind::ActRefused); }},
     // Processes.
     {"{S} loses power.",
      [](const Said& s) { return runs(s.before, s.who()) && s.after.process(s.who()) == Process::Crashed; }},
     {"If it was writing to its disk, any part of that write may be lost.", done<Kind::Crash>},
+    {"Only a part of the record with entry {n} has reached its disk, so that record is torn.",
+     tears_entries},
+    {"Only a part of the record with entries {n} to {n} has reached its disk, so that record is torn.",
+     tears_entries},
     {"{S}'s process is killed.",
      [](const Said& s) { return runs(s.before, s.who()) && s.after.process(s.who()) == Process::Crashed; }},
     {"Its memory is lost; unsynced writes survive in the page cache.", done<Kind::Crash>},
@@ -394,8 +407,8 @@ constexpr Sentence kWorld[] = {
               (text.find("it is full") != std::string::npos) == disk.full;
      }},
     {"The next {*} of {S}'s disk will fail: {*}.", done<Kind::FailDisk>},
-    {"{S} will lose power while it writes its next entry.", done<Kind::TearWrite>},
-    {"Only a part of that record will reach its disk.", done<Kind::TearWrite>},
+    {"{S} will lose power during its next sync of entries.", done<Kind::TearWrite>},
+    {"Only a part of the last record in that sync will reach its disk.", done<Kind::TearWrite>},
     {"A sector of {S}'s disk is zeroed: the one that contains byte {n} of {*}.", done<Kind::Damage>},
     {"One bit of {S}'s disk flips: bit {n} of byte {n} of {*}.", done<Kind::Damage>},
     {"It reads as zeros.", done<Kind::Damage>},
@@ -403,7 +416,7 @@ constexpr Sentence kWorld[] = {
     {"No WAL record is stored there.", done<Kind::Damage>},
     {"Recovery will report: {*}.", done<Kind::Damage>},
     {"{S} has repaired its log: {*}.", [](const Said& s) { return runs(s.after, s.who()); }},
-    {"The torn write was never acknowledged.",
+    {"{S} had not acknowledged anything in the torn record.",
      [](const Said& s) {
        return s.after.member(who(s)).storage().report().torn.has_value() &&
               !s.after.config().bugs.contains(raft::Bug::AckBeforeSync) &&

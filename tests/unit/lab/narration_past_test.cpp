@@ -54,7 +54,20 @@ TEST_CASE("saved entries that a damaged disk has lost are told, with the acknowl
   EXPECT(restart.front().find(base::text(" Its disk had reported the log as synced through index ", saved,
                                          ". ", writes, " of the lost entries are acknowledged writes.")) !=
          std::string::npos);
-  EXPECT(told(story, "never acknowledged").empty());
+  EXPECT(told(story, "had not acknowledged").empty());
+}
+
+TEST_CASE("a torn write names its entries, and the server that had not acknowledged them") {
+  const auto story =
+      true_story_of(R"("seed": 3, "duration_ms": 1500, "cluster": {"members": 3}, "actions": [
+    {"at_ms": 10, "do": "timeout", "node": "S1"}, {"at_ms": 400, "do": "tear_write", "node": "S3"},
+    {"at_ms": 500, "do": "put", "key": "x", "value": "1"}, {"at_ms": 800, "do": "put", "key": "x", "value": "2"},
+    {"at_ms": 1000, "do": "restart", "node": "S3"}, {"at_ms": 1000, "do": "tear_write", "node": "S3"}])");
+  const Lines crashes = told(story, "S3 loses power.");
+  REQUIRE(crashes.size() == 2);
+  EXPECT(crashes[0].find("Only a part of the record with entry 3 has") != std::string::npos);
+  EXPECT(crashes[1].find("Only a part of the record with entries 3 to 4 has") != std::string::npos);
+  EXPECT(told(story, "S3 had not acknowledged anything in the torn record.").size() == 1);
 }
 
 TEST_CASE("a handover that was given up may still happen, and the story says so") {

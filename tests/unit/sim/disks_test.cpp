@@ -226,6 +226,27 @@ TEST_CASE("tear_write always tears the next entry, and the restart cuts it off w
   }
 }
 
+TEST_CASE("tear_write tears an entry that replaces another one, and is not a slow sync") {
+  World world = elected(3);
+  run_for(world, kSecond);
+  const raft::NodeId deposed = world.leader();
+  apply(world, act(Kind::Isolate, deposed));
+  for (const char* key : {"a", "b", "c"}) apply(world, put(key, "old", deposed));
+  run_for(world, 10 * kSecond);
+  REQUIRE(world.leader() != deposed);
+  REQUIRE(world.member(deposed).node().last_index() >= world.member(world.leader()).node().last_index());
+  apply(world, act(Kind::TearWrite, deposed));
+  apply(world, {.kind = Kind::HealAll});
+  run_for(world, kSecond);
+  REQUIRE(world.process(deposed) == ProcessState::Crashed);
+  EXPECT(world.faults().of(Fault::SlowSync) == 0);
+  apply(world, act(Kind::Restart, deposed));
+  EXPECT(world.member(deposed).storage().report().torn.has_value());
+  run_for(world, 3 * kSecond);
+  EXPECT(stores_equal(world));
+  EXPECT(violations(world).empty());
+}
+
 TEST_CASE("a full disk stops a member until there is space, and loses no acknowledged write") {
   World world = elected(3);
   const raft::NodeId node = follower(world);

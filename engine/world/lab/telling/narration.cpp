@@ -83,10 +83,20 @@ const char* about_retry(const sim::Request& request) {
              : "It has no session: if an earlier attempt takes effect as well, it takes effect twice.";
 }
 
+std::string about_torn_entries(const sim::Event& crash) {
+  const raft::Index first = crash.message_index;
+  const raft::Index last = first + (crash.message_entries - 1);
+  return text("Only a part of the record with ",
+              first == last ? text("entry ", first) : text("entries ", first, " to ", last),
+              " has reached its disk, so that record is torn.");
+}
+
 Line about(const sim::World& world, const Memory& memory, const sim::Event& event) {
   using Kind = sim::Event::Kind;
   switch (event.kind) {
     case Kind::Acted:
+      if (event.message_entries > 0)
+        return Told{about_act(world, memory, *event.command).what, about_torn_entries(event)};
       if (event.transfer_reason == sim::TransferReason::None)
         return about_act(world, memory, *event.command);
       return Told{about_act(world, memory, *event.command).what, why_transfer(world, event)};
@@ -198,7 +208,9 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
                              !world.config().bugs.contains(raft::Bug::AckBeforeSync) &&
                              lost_while_down(world, memory, event.node).empty();
       return Told{text(world.name(event.node), " has repaired its log: ", event.text, "."),
-                  only_torn ? "The torn write was never acknowledged." : ""};
+                  only_torn
+                      ? text(world.name(event.node), " had not acknowledged anything in the torn record.")
+                      : ""};
     }
     case Kind::StorageFailed:
       return Told{text(world.name(event.node), " halts: ", event.text, "."),

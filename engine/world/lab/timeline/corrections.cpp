@@ -60,6 +60,10 @@ bool learns_commit_from_candidate(const sim::Event& event) {
          event.raft.peer != raft::kNone;
 }
 
+bool plans_torn_write(const sim::Event& event) {
+  return event.command && event.command->kind == sim::Command::Kind::TearWrite;
+}
+
 // Ordered by release.
 constexpr std::array kCorrections{
     Correction{"wipe_before_removal", wipes_to_join,
@@ -83,6 +87,9 @@ constexpr std::array kCorrections{
         "deleted_entry_synced", appends_entries,
         "Under a wrong rule, an entry that was deleted and appended again could count as synced too early.",
         6, syncs_under_wrong_rules},
+    Correction{"torn_entry", plans_torn_write,
+               "tear_write missed an entry that replaced another one, and took a snapshot for an entry.",
+               9},
 };
 
 }  // namespace
