@@ -78,6 +78,23 @@ TEST_CASE("from version 3 on, a disk fault that never happens did not take place
   EXPECT(happens.undone.empty());
 }
 
+TEST_CASE("a tear_write that tears nothing did not take place") {
+  const auto why = [](const std::string& more) {
+    const Played all = played(R"({"at_ms": 0, "do": "timeout", "node": "S1"},
+      {"at_ms": 1000, "do": "tear_write", "node": "S1"})" +
+                                  more,
+                              "", 2000, 8);
+    EXPECT(all.ok == all.undone.empty());
+    return all.undone.empty() ? std::string() : all.undone.front().why;
+  };
+  const std::string put = R"(, {"do": "put", "key": "x", "value": "1", "through": "S1", "at_ms": )";
+  EXPECT(why("") == "S1 wrote no entry after it");
+  EXPECT(why(put + "1970}") == "S1 was still syncing at the end");
+  EXPECT(why(R"(, {"at_ms": 1100, "do": "crash", "node": "S1"})") == "S1 stopped without a torn entry");
+  EXPECT(why(put + "1100}").empty());
+  EXPECT(why(put + R"(1100}, {"at_ms": 1500, "do": "restart", "node": "S1"})").empty());
+}
+
 TEST_CASE("an action that Raft's rules refuse did take place, and its outcome is reported") {
   const Played all =
       played(R"({"at_ms": 1000, "do": "reconfigure", "remove": ["S3"], "through": "follower"},

@@ -30,6 +30,10 @@ std::string reason_of(const sim::World& world, const sim::Event& event) {
   return world.name(event.node) + " refuses it: " + raft::describe(event.raft.refusal);
 }
 
+Act kind_of_action(const Scenario& scenario, std::size_t action) {
+  return scenario.actions[action - 1].command.kind;
+}
+
 }  // namespace
 
 ActionTracker::ActionTracker(const Scenario& scenario)
@@ -44,6 +48,11 @@ void ActionTracker::look(const sim::World& world) {
   std::size_t doing = 0;
   std::string what;  // with the members' names instead of "leader" and the like
   for (const sim::Event& event : world.events()) {
+    if (event.kind == EventKind::Acted && event.message_entries > 0) {
+      std::erase_if(disk_faults_, [&](const DiskFault& planned) {
+        return planned.node == event.node && kind_of_action(*scenario_, planned.action) == Act::TearWrite;
+      });
+    }
     if (event.action == 0) {
       if (doing == 0 || !is_refusal(event)) continue;
       refused_.push_back({doing, what, reason_of(world, event)});
@@ -55,7 +64,8 @@ void ActionTracker::look(const sim::World& world) {
       state = State::Done;
       doing = event.action;
       what = event.text;
-      if (event.command->kind == Act::FailDisk) plan(event.action, *event.command);
+      if (event.command->kind == Act::FailDisk || event.command->kind == Act::TearWrite)
+        plan(event.action, *event.command);
       continue;
     }
     const raft::NodeId node = event.command->node;
@@ -71,10 +81,11 @@ void ActionTracker::look(const sim::World& world) {
   }
 }
 
-// A disk keeps one planned fault for each call, so a new one replaces it.
+// A disk keeps one planned fault for each call, and one tear, so a new one replaces it.
 void ActionTracker::plan(std::size_t action, const sim::Command& command) {
   std::erase_if(disk_faults_, [&](const DiskFault& earlier) {
-    return earlier.node == command.node && earlier.call == command.disk_op;
+    return earlier.node == command.node && earlier.call == command.disk_op &&
+           kind_of_action(*scenario_, earlier.action) == command.kind;
   });
   disk_faults_.push_back({action, command.node, command.disk_op});
 }
@@ -84,6 +95,11 @@ std::string ActionTracker::why_unused(const sim::World& world, std::size_t actio
   const auto fault = std::find_if(disk_faults_.begin(), disk_faults_.end(),
                                   [&](const DiskFault& planned) { return planned.action == action; });
   if (fault == disk_faults_.end()) return {};
+  if (kind_of_action(*scenario_, action) == Act::TearWrite) {
+    return world.name(fault->node) + (!world.tears_next_write(fault->node) ? " stopped without a torn entry"
+                                      : world.sync_ends_us(fault->node)    ? " was still syncing at the end"
+                                                                           : " wrote no entry after it");
+  }
   const storage::MemoryDisk* disk = world.disk(fault->node);
   if (disk == nullptr || disk->next_faults().count(fault->call) == 0) return {};
   const std::string call = storage::describe(fault->call);
