@@ -300,5 +300,25 @@ TEST_CASE("a line that reports a crash is refused, unless the server's row has i
   }
 }
 
+TEST_CASE("a crash among other words is refused") {
+  for (const std::string remark :
+       {"(just crashed)", "(crashed old leader)", "(stale, down)", "(restarted, then crashed)",
+        "(crashed, not restarted)", "# crashed after the write"}) {
+    const std::string said = table_or_error("S1: 1 1 2\nS2: 1 1 " + remark);
+    INFO(said);
+    EXPECT(said.starts_with("line 2"));
+    EXPECT(said.find("whether the server is down") != std::string::npos);
+  }
+  EXPECT_FALSE(parse_table("server,log,note\nS1,1 1 2,old leader crashed\nS2,1 1,").ok());
+}
+
+TEST_CASE("the refusal of an index that does not count up names its line and entry") {
+  const std::string said =
+      table_or_error("Leader: [1:1] [2:1] [3:2] [4:2]\nFollower: [1:1] [2:1] [5:2] [6:2]");
+  INFO(said);
+  EXPECT(said.starts_with("line 2"));
+  EXPECT(said.ends_with("got \"[5:2]\""));
+}
+
 }  // namespace
 }  // namespace raftarium::tables

@@ -98,18 +98,6 @@ bool is_term_with_command(const Tokens& tokens, std::size_t at) {
 
 constexpr const char* kPairForm = "spaces between the entries, and each pair in parentheses, such as (1,2)";
 
-// "1,1 1,2" is two pairs or four terms.
-bool has_bare_pairs(const std::string& text) {
-  const auto is_pair = [](const std::string& word) {
-    const Texts halves = cut_at(base::trimmed(word, "[]{}|,"), ',');
-    return halves.size() == 2 && term_in(halves[0]) && term_in(halves[1]);
-  };
-  const Texts words = base::words_in(text);
-  return std::adjacent_find(words.begin(), words.end(), [&](const std::string& a, const std::string& b) {
-           return is_pair(a) && is_pair(b) && !has_any(a, "]}") && !a.ends_with('|') && is_digit(b[0]);
-         }) != words.end();
-}
-
 constexpr const char* kOneName = "one short name before each log, such as \"S1: 1 1 2\"";
 constexpr const char* kWholeLog = "all entries from index 1, and no snapshot";
 
@@ -280,8 +268,10 @@ class RowReader {
       } else if (meaning_of(part) == Meaning::Empty) {
         row_.has_log = true;
       } else {
+        const bool is_role =
+            !role.empty() && words.size() == 1 && is_among(" old former previous new ", words[0]);
         role = part;
-        has_prose = has_prose || (!words.empty() && !has_any(part, kDigits));
+        has_prose = has_prose || (!words.empty() && !is_role && !has_any(part, kDigits));
       }
       unused.push_back(role);
     }
@@ -396,7 +386,9 @@ class RowReader {
   // NOLINTNEXTLINE(misc-no-recursion)
   void read_group(const Tokens& tokens, std::size_t at, bool in_list) {
     const Token& group = tokens[at];
-    const Tokens inner(group.text);
+    const std::string marked =
+        group.bracket == style_.spelled_list_bracket ? as_marked_terms(group.text) : "";
+    const Tokens inner(marked.empty() ? group.text : marked);
     const std::string text = tokens.text(at, at + 1);
     const bool follows_term = open_entry() != nullptr && tokens[at - 1].is_term();
     const bool is_state = std::any_of(inner.begin(), inner.end(), [](const Token& token) {
@@ -655,6 +647,8 @@ Style style_of(const std::vector<TextRow>& rows) {
       if (tokens[at].bracket == tokens[at + 1].bracket && can_be_pair(tokens[at]) &&
           can_be_pair(tokens[at + 1]))
         style.entry_bracket = tokens[at].bracket;
+      if (tokens[at].is_group() && has_any(as_marked_terms(tokens[at].text), " "))
+        style.spelled_list_bracket = tokens[at].bracket;
       const std::size_t length = spelled_length(at);
       style.spells_terms = style.spells_terms || (length > 0 && spelled_length(at + length) > 0);
     }

@@ -1,6 +1,7 @@
 #include "tables/reader/discards.h"
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <set>
 
@@ -501,6 +502,22 @@ bool counts_more_entries(const Discard& discard, const Sheet& sheet,
   });
 }
 
+// Whether a remark has a word for a crash, and neither denies it nor tells of a later restart.
+bool tells_crash(std::string remark) {
+  std::replace_if(remark.begin(), remark.end(), std::not_fn(is_letter), ' ');
+  bool is_down = false;
+  std::string before;
+  for (const std::string& word : base::words_in(remark)) {
+    if (meaning_of(word) == Meaning::Crashed && !is_among(" not never step steps stepped ", before))
+      is_down = true;
+    if (is_among(" restarted recovered rebooted back ", word) &&
+        !mentions(remark, " not never will until before after again "))
+      is_down = false;
+    before = word;
+  }
+  return is_down;
+}
+
 const char* advice_for(Place place) {
   switch (place) {
     case Place::Line:
@@ -532,6 +549,22 @@ base::Status check_discards(Sheet& sheet, const std::vector<ServerRow>& servers)
       return refusal(
           sheet.rows[row].line, *remark,
           "Write a term for each entry, and any remark after the log and a #, such as \"S1: 1 1 2 # remark\"");
+  }
+  for (const auto& [row, parsed] : servers) {
+    Texts remarks;
+    for (const Remark& remark : parsed.remarks) remarks.push_back(remark.text);
+    // If the servers are columns, they share their line, and a crash may have been read for another one.
+    const std::size_t line = sheet.rows[row].line;
+    const bool has_crash = std::any_of(servers.begin(), servers.end(), [&](const ServerRow& other) {
+      return other.parsed.crashed && sheet.rows[other.row].line == line;
+    });
+    for (const IgnoredCell& cell : sheet.ignored_cells) {
+      if (cell.line == line && !has_crash) remarks.push_back(cell.text);
+    }
+    if (const std::string all = joined(remarks, " "); !parsed.crashed && tells_crash(all))
+      return sheet.error(row, "cannot tell from \"" + excerpt(all) +
+                                  "\" whether the server is down. If it is, write (crashed) after its log. "
+                                  "Otherwise remove this remark");
   }
   for (const IgnoredCell& cell : sheet.ignored_cells) {
     if (!is_harmless(cell, sheet, servers))

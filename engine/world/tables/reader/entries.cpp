@@ -124,11 +124,12 @@ struct PairField {
   std::uint64_t highest = 0;
   std::uint64_t lowest = kMaxTerm;
   bool repeats = false;  // in neighbouring entries, as terms do
+  std::pair<const ServerRow*, std::size_t>
+      stray{};  // the log and position of the first pair that does not count up
 };
 
 std::optional<PairField> numeric_field(const ServerRows& servers, std::size_t position) {
   PairField field{position};
-  bool counts = true;
   for (const ServerRow& server : servers) {
     std::optional<std::uint64_t> before;
     for (std::size_t at = 0; at < server.parsed.entries.size(); ++at) {
@@ -137,13 +138,13 @@ std::optional<PairField> numeric_field(const ServerRows& servers, std::size_t po
       const auto number = position < fields.size() ? number_in(fields[position]) : std::nullopt;
       if (!number) return std::nullopt;
       if (!field.first) field.first = *number - at;
-      counts = counts && *number == *field.first + at;
+      if (field.stray.first == nullptr && *number != *field.first + at) field.stray = {&server, at};
       field.highest = std::max(field.highest, *number);
       field.lowest = std::min(field.lowest, *number);
       if (std::exchange(before, number) == number) field.repeats = true;
     }
   }
-  if (!counts || field.first > kMaxEntries) field.first.reset();
+  if (field.stray.first != nullptr || field.first > kMaxEntries) field.first.reset();
   return field;
 }
 
@@ -237,12 +238,20 @@ base::Status settle_pairs(Sheet& sheet, ServerRows& servers) {
     numbers.erase(counter);
   }
   if (numbers.empty() || (has_choice && !index && !has_values && example[0] != '{' &&
-                          consists_of(example, "0123456789.:/, ()[]<>")))
+                          consists_of(example, "0123456789.:/, ()[]<>"))) {
+    // The part that counts up for longest is meant as the index.
+    decltype(PairField::stray) stray{};
+    for (const PairField& field : numbers) {
+      if (stray.first == nullptr || (field.stray.first != nullptr && field.stray > stray))
+        stray = field.stray;
+    }
+    const auto [server, at] = stray;
     return sheet.error(
-        row,
+        server == nullptr ? row : server->row,
         expected(
             "a term with an index that counts up, or with a command that cannot be a term, as in 1:x=5",
-            example));
+            server == nullptr ? example : server->parsed.entries[at].text));
+  }
   const std::size_t term =
       std::min_element(numbers.begin(), numbers.end(), [](const PairField& a, const PairField& b) {
         return a.highest < b.highest;

@@ -5,6 +5,7 @@
 
 #include "base/encoding.h"
 #include "base/strings.h"
+#include "base/text.h"
 #include "tables/table.h"
 
 namespace raftarium::tables::reader {
@@ -224,6 +225,31 @@ std::optional<std::uint64_t> number_in(std::string_view word) {
 
 std::optional<std::uint64_t> term_in(std::string_view word) {
   return number_in(word.substr(word.starts_with('T') || word.starts_with('t') ? 1 : 0));
+}
+
+std::string as_marked_terms(const std::string& list) {
+  const Tokens tokens(list);
+  std::string marked;
+  for (std::size_t at = 0; at < tokens.size(); ++at) {
+    const std::string_view stem = stem_of(tokens[at].text);
+    if (lower_case(stem) != "term" || tokens[at].separators > (at == 0 ? 0U : 1U)) return {};
+    std::string number = tokens[at].text.substr(stem.size());
+    if (number.empty()) number = tokens[++at].text;
+    if (!number_in(number)) return {};
+    marked += (marked.empty() ? "T" : " T") + number;
+  }
+  return marked;
+}
+
+bool has_bare_pairs(const std::string& text) {
+  const auto is_pair = [](const std::string& word) {
+    const Texts halves = cut_at(base::trimmed(word, "[]{}|,"), ',');
+    return halves.size() == 2 && term_in(halves[0]) && term_in(halves[1]);
+  };
+  const Texts words = base::words_in(text);
+  return std::adjacent_find(words.begin(), words.end(), [&](const std::string& a, const std::string& b) {
+           return is_pair(a) && is_pair(b) && !has_any(a, "]}") && !a.ends_with('|') && is_digit(b[0]);
+         }) != words.end();
 }
 
 bool is_time_stamp(std::string_view word) {

@@ -106,6 +106,10 @@ std::string_view stem_of(std::string_view text);
 std::optional<std::uint64_t> number_in(std::string_view word);
 // Also "T3".
 std::optional<std::uint64_t> term_in(std::string_view word);
+// "T1 T3" for "term1, term 3". Empty if the list has anything else.
+std::string as_marked_terms(const std::string& list);
+// "1,1 1,2" is two pairs or four terms.
+bool has_bare_pairs(const std::string& text);
 // "2031/03/04", "[10:15:02.123]"
 bool is_time_stamp(std::string_view word);
 // Whether each is one more than the one before.
