@@ -1,6 +1,6 @@
 raftarium_module(
   NAME formats
-  SOURCES csv.cpp html.cpp quoted_printable.cpp
-  HEADERS csv.h html.h quoted_printable.h
+  SOURCES csv.cpp html.cpp mail.cpp quoted_printable.cpp
+  HEADERS csv.h html.h mail.h quoted_printable.h
   DEPENDS base)
 target_compile_options(raftarium_formats PRIVATE ${RAFTARIUM_SMALL_FLAGS})
