@@ -4,12 +4,14 @@ The functions `imported_by_*` are short models of each system's import. They ret
 fail if it would ask a question or refuse the file.
 """
 import csv
+import email.message
 import io
 import json
 import pathlib
 import quopri
 import re
 import subprocess
+import unicodedata
 import zipfile
 
 import pytest
@@ -355,6 +357,64 @@ def test_work_is_found_in_documents_and_mails(grade, table, tmp_path):
     pasted = "{\\rtf1{\\fonttbl{\\f0 Menlo;}}\\f0 " + re.sub(r"([{}\n])", r"\\\1", text_of("ada.json")) + "}"
     assert table(write("pasted.rtf", pasted)) == table("ada.json")
     assert "is a document, not a submission" in grade(write("essay.rtf", "{\\rtf1 I did it.}"))[2]
+
+
+def mail_of(text, encoding="base64"):
+    mail = email.message.EmailMessage()
+    mail["From"] = "ben@example.org"
+    mail.set_content(text, cte=encoding)
+    return mail
+
+
+@pytest.mark.parametrize("encoding", ["base64", "quoted-printable", "8bit"])
+def test_work_is_found_in_each_part_of_a_mail(grade, encoding):
+    def grades(file):
+        status, out, err = grade(file, "--out", "csv")
+        assert (status, err) == (0, ""), out + err
+        return rows_in(out)
+
+    link = re.search(r'http[^"]*', text_of("word.rtf"))[0]
+    body = mail_of(f"Grüße\n{link}\n", encoding)
+    body.add_attachment(b"%PDF", "application", "pdf", filename="notes.pdf")
+    html = mail_of(link[:90], encoding)
+    html.add_alternative(f'<p><a href="{link}">my work</a></p>', "html", cte=encoding)
+    forwarded = mail_of("See below.")
+    forwarded.add_attachment(body)
+    document = mail_of(f"> Do this: {WEEK}", encoding)
+    document.add_attachment((FILES / "week_3_ben.docx").read_bytes(), "application", "zip", filename="Übung.docx")
+    wanted = grades(write("link.txt", link))
+    for mail in (body, html, forwarded, document):
+        assert grades(write("mail.eml", bytes(mail))) == wanted, mail
+    capitals = bytes(body).replace(encoding.encode(), encoding.title().encode()).replace(b"\n", b"\r\n")
+    assert grades(write("mail.eml", capitals)) == wanted
+    attached = mail_of(f"> Do this: {WEEK}", encoding)
+    attached.add_attachment(text_of("ada.json"), cte=encoding, filename="ada.json")
+    pasted = mail_of(text_of("ada.json"), encoding)
+    pasted.add_alternative(f'<pre>{text_of("ada.json")}</pre>', "html", cte=encoding)
+    for mail in (attached, pasted):
+        assert grades(write("mail.eml", bytes(mail))) == grades("ada.json"), mail
+    assert "is an email without a submission" in grade(write("mail.eml", bytes(mail_of("Done.", encoding))))[2]
+
+
+@pytest.mark.parametrize("markup", [
+    '<w:hyperlink r:id="rId4" w:anchor="{}"><w:r><w:t>my work</w:t></w:r></w:hyperlink>',
+    '<w:fldSimple w:instr="HYPERLINK &quot;https://raft.example/&quot; \\l &quot;{}&quot;"></w:fldSimple>',
+    '<w:r><w:instrText>HYPERLINK "https://raft.example/" \\l "{}"</w:instrText></w:r>'])
+def test_word_stores_the_fragment_of_a_link_apart(table, tmp_path, markup):
+    link = re.search(r'http[^"]*', text_of("word.rtf"))[0]
+    with zipfile.ZipFile(tmp_path / "work.docx", "w") as document:
+        document.writestr("[Content_Types].xml", "<Types/>")
+        document.writestr("word/document.xml", f"<w:p>{markup.format(link.split('#')[1])}</w:p>")
+    assert table(tmp_path / "work.docx") == table(write("link.txt", link))
+
+
+@pytest.mark.parametrize("name, other", [
+    ("김 민수", "기 민수"), ("ヤマダ ポール", "ヤマタ ホール"), ("أحمد علي", "احمد علي")])
+def test_a_folder_may_have_a_decomposed_name(table, tmp_path, name, other):
+    with zipfile.ZipFile(tmp_path / "all.zip", "w") as archive:
+        archive.writestr(unicodedata.normalize("NFD", name) + "_77_assignsubmission_file_/a.json", text_of("ada.json"))
+    rows = table(tmp_path / "all.zip", "--roster", write("course.csv", f"Name,Login\n{name},one\n{other},two\n"))
+    assert [row[-1] == "No submission" for row in rows[1:3]] == [False, True], rows
 
 
 def test_windows_1252_is_read_and_said(grade):

@@ -9,6 +9,7 @@
 #include "archive/tar_stream.h"
 #include "archive/zip_archive.h"
 #include "base/text.h"
+#include "formats/mail.h"
 #include "gradebook/documents.h"
 #include "json/json_reader.h"
 
@@ -117,6 +118,7 @@ void Collector::add(const std::string& name, std::string bytes, int layer) {
   if (name.ends_with("submission_metadata.yml"))
     return note_submitters(name.substr(0, name.rfind('/') + 1), bytes);
   if (is_receipt(name, bytes)) return;
+  if (formats::has_mail_header(bytes)) return add_mail(name, bytes, layer + 1);
   const bool was_empty = bytes.empty();
   std::string text = unwrapped(std::move(bytes));
   if (text.empty() && !was_empty) return complain(name, name + kIsDocument);
@@ -128,6 +130,33 @@ void Collector::add(const std::string& name, std::string bytes, int layer) {
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with("#h=")) found_.files.push_back({name, line});
+  }
+}
+
+// A reply may quote the assignment's link, and have other attachments. Neither counts if there is work.
+void Collector::add_mail(const std::string& name, const std::string& bytes, int layer) {
+  if (layer > kMaxLayers)
+    return complain(
+        name, name + ": expected at most " + std::to_string(kMaxLayers) + " nested mails and archives");
+  MailParts parts = parts_of_mail(bytes);
+  bool has_attachment = false;
+  for (auto& [file, content] : parts.attachments) {
+    const std::string text = unwrapped(content);
+    const bool may_be_work = archive::is_zip(content) || formats::has_mail_header(content) ||
+                             !submission_within(text).empty() ||
+                             classroom::read_submission(file, text).ok();
+    if (!may_be_work || found_.files.size() + found_.unread.size() >= kMaxFiles) continue;
+    has_attachment = true;
+    add(name + '/' + file, std::move(content), layer);
+  }
+  std::string work = submission_within(parts.text);
+  if (has_attachment && classroom::link_without_work(work) == 0) return;
+  if (!has_attachment && work.empty())
+    work = submission_within(unwrapped(bytes));  // such as a link in the subject
+  if (!work.empty()) {
+    found_.files.push_back({name, std::move(work)});
+  } else if (!has_attachment) {
+    complain(name, name + ": is an email without a submission in its text or its attachments");
   }
 }
 

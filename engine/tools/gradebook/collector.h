@@ -43,6 +43,7 @@ class Collector {
   void add(const std::string& name, std::string bytes, int layer);
   void add_archive(std::istream& in, const std::string& name, int layer);
   void add_document(archive::ZipArchive& zip, const std::string& name);
+  void add_mail(const std::string& name, const std::string& bytes, int layer);
   void note_submitters(const std::string& folder, const std::string& yaml);
 
   SubmissionFiles found_;

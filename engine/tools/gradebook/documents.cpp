@@ -10,6 +10,7 @@
 #include "classroom/exercise.h"
 #include "classroom/submission.h"
 #include "formats/html.h"
+#include "formats/mail.h"
 #include "formats/quoted_printable.h"
 #include "gradebook/csv.h"
 #include "json/json_reader.h"
@@ -75,7 +76,8 @@ class MarkupText : public formats::HtmlSink {
   void tag(const formats::HtmlTag& tag) override {
     static constexpr std::array<std::string_view, 5> kEndsLine{"w:p", "text:p", "p", "div", "a"};
     end_hidden();
-    if (tag.written.find("://") != kNowhere && tag.written.find("xmlns") == kNowhere)
+    const bool has_address = tag.name == "w:hyperlink" || tag.written.find("://") != kNowhere;
+    if (has_address && tag.written.find("xmlns") == kNowhere)
       addresses_.append("\n").append(tag.written).append(">");
     const bool ends_line = tag.closes ? std::count(kEndsLine.begin(), kEndsLine.end(), tag.name) > 0
                                       : tag.name == "br" || tag.name == "w:br";
@@ -95,7 +97,34 @@ class MarkupText : public formats::HtmlSink {
   std::string addresses_;
 };
 
+struct MailCollector : formats::MailSink {
+  MailParts parts;
+  std::string file;
+  std::string bytes;
+
+  void begin_part(const std::string& name) override { file = name; }
+  void add_to_part(std::string_view more, std::uint64_t /*line*/) override { bytes += more; }
+  // A link may be cut short in one form of the text, so only a pasted file makes the others unnecessary.
+  bool end_part() override {
+    if (!file.empty() || formats::has_mail_header(bytes)) {
+      parts.attachments.emplace_back(file.empty() ? "forwarded.eml" : file, std::exchange(bytes, {}));
+      return false;
+    }
+    const std::string text = unwrapped(std::exchange(bytes, {}));
+    parts.text += text + "\n\n";
+    return text.find("hand_in") != kNowhere;
+  }
+};
+
 }  // namespace
+
+MailParts parts_of_mail(std::string_view mail) {
+  MailCollector collector;
+  formats::MailReader reader(collector, mail.size());
+  reader.add(mail);
+  reader.finish();
+  return std::move(collector.parts);
+}
 
 std::string text_of_markup(std::string_view markup) {
   MarkupText text;
@@ -106,8 +135,11 @@ std::string text_of_markup(std::string_view markup) {
 }
 
 std::string submission_within(const std::string& text) {
-  // Mail servers wrap links in addresses of their own.
-  const std::string plain = replaced(replaced(text, "%23h%3D", "#h="), "%23h=", "#h=");
+  // Mail servers wrap links in addresses of their own. Word stores the part after "#" apart: in an attribute, or as
+  // the switch \l of a field.
+  std::string plain = text;
+  for (const char* mark : {"%23h%3D", "%23h=", "w:anchor=\"h=", "\\l \"h="})
+    plain = replaced(plain, mark, "#h=");
   // A link often stands there twice, as an address and as its text, and one of the two may be cut short.
   std::set<std::string> seen;
   std::string links;

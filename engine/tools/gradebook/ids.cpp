@@ -40,6 +40,22 @@ constexpr std::u16string_view kLetterForms =
     u" ꚗꚖ ꚙꚘ ꚛꚚ ꜣꜢ ꜥꜤ ꜧꜦ ꜩꜨ ꜫꜪ ꜭꜬ ꜯꜮ ꜳꜲ ꜵꜴ ꜷꜶ ꜹꜸ ꜻꜺ ꜽꜼ ꜿꜾ ꝁꝀ ꝃꝂ ꝅꝄ ꝇꝆ ꝉꝈ ꝋꝊ ꝍꝌ ꝏꝎ ꝑꝐ ꝓꝒ ꝕꝔ ꝗꝖ ꝙꝘ ꝛꝚ ꝝꝜ"
     u" ꝟꝞ ꝡꝠ ꝣꝢ ꝥꝤ ꝧꝦ ꝩꝨ ꝫꝪ ꝭꝬ ꝯꝮ ꝺꝹ ꝼꝻ ꝿꝾ ꞁꞀ ꞃꞂ ꞅꞄ ꞇꞆ ꞌꞋ ꞑꞐ ꞓꞒ ꞔꟄ ꞗꞖ ꞙꞘ ꞛꞚ ꞝꞜ ꞟꞞ ꞡꞠ ꞣꞢ ꞥꞤ ꞧꞦ ꞩꞨ ꞵꞴ ꞷꞶ"
     u" ꞹꞸ ꞻꞺ ꞽꞼ ꞿꞾ ꟁꟀ ꟃꟂ ꟈꟇ ꟊꟉ ꟑꟐ ꟗꟖ ꟙꟘ ꟶꟵ ꭓꞳ";
+// The kana whose voiced form is the next code.
+constexpr std::u16string_view kVoiceableKana =
+    u"かきくけこさしすせそたちつてとはひふへほゝカキクケコサシスセソタチツテトハヒフヘホヽ";
+// A letter, a mark, and both as one letter: in Arabic, the scripts of South and Southeast Asia, and the remaining kana.
+constexpr std::u16string_view kCompositions =
+    u"\u0627\u0653\u0622\u0627\u0654\u0623\u0648\u0654\u0624\u0627\u0655\u0625\u064a\u0654\u0626"
+    u"\u06d5\u0654\u06c0\u06c1\u0654\u06c2\u06d2\u0654\u06d3\u0928\u093c\u0929\u0930\u093c\u0931"
+    u"\u0933\u093c\u0934\u09c7\u09be\u09cb\u09c7\u09d7\u09cc\u0b47\u0b56\u0b48\u0b47\u0b3e\u0b4b"
+    u"\u0b47\u0b57\u0b4c\u0b92\u0bd7\u0b94\u0bc6\u0bbe\u0bca\u0bc7\u0bbe\u0bcb\u0bc6\u0bd7\u0bcc"
+    u"\u0c46\u0c56\u0c48\u0cbf\u0cd5\u0cc0\u0cc6\u0cd5\u0cc7\u0cc6\u0cd6\u0cc8\u0cc6\u0cc2\u0cca"
+    u"\u0cca\u0cd5\u0ccb\u0d46\u0d3e\u0d4a\u0d47\u0d3e\u0d4b\u0d46\u0d57\u0d4c\u0dd9\u0dca\u0dda"
+    u"\u0dd9\u0dcf\u0ddc\u0ddc\u0dca\u0ddd\u0dd9\u0ddf\u0dde\u1025\u102e\u1026\u1b05\u1b35\u1b06"
+    u"\u1b07\u1b35\u1b08\u1b09\u1b35\u1b0a\u1b0b\u1b35\u1b0c\u1b0d\u1b35\u1b0e\u1b11\u1b35\u1b12"
+    u"\u1b3a\u1b35\u1b3b\u1b3c\u1b35\u1b3d\u1b3e\u1b35\u1b40\u1b3f\u1b35\u1b41\u1b42\u1b35\u1b43"
+    u"\u3046\u3099\u3094\u30a6\u3099\u30f4\u30ef\u3099\u30f7\u30f0\u3099\u30f8\u30f1\u3099\u30f9"
+    u"\u30f2\u3099\u30fa";
 constexpr std::array<std::pair<char32_t, const char*>, 6> kSpelledOut{
     {{U'ß', "ss"}, {U'æ', "ae"}, {U'œ', "oe"}, {U'þ', "th"}, {U'’', "'"}, {0xa0, " "}}};
 
@@ -60,6 +76,25 @@ char32_t plain_letter(char32_t code) {
   return at == std::u16string_view::npos ? code : kLetterForms[kLetterForms.rfind(u' ', at) + 1];
 }
 
+// The letter that two codes form, or 0. macOS stores the names of files decomposed. Unlike accents, these marks tell
+// names apart, so they cannot be dropped. Hangul follows the Unicode Standard, section 3.12.
+char32_t composed(char32_t letter, char32_t mark) {
+  if (letter < 0x600 || letter > 0xffff) return 0;
+  if (is_within(letter, 0x1100, 19) && is_within(mark, 0x1161, 21))
+    return 0xac00 + ((letter - 0x1100) * 21 + (mark - 0x1161)) * 28;
+  if (is_within(letter, 0xac00, 11'172) && (letter - 0xac00) % 28 == 0 && is_within(mark, 0x11a8, 27))
+    return letter + (mark - 0x11a7);
+  const auto is_in = [&](std::u16string_view all) {
+    return all.find(static_cast<char16_t>(letter)) != all.npos;
+  };
+  if (mark == 0x3099 && is_in(kVoiceableKana)) return letter + 1;
+  if (mark == 0x309a && is_in(u"はひふへほハヒフヘホ")) return letter + 2;
+  for (std::size_t at = 0; at < kCompositions.size(); at += 3) {
+    if (kCompositions[at] == letter && kCompositions[at + 1] == mark) return kCompositions[at + 2];
+  }
+  return 0;
+}
+
 std::string without_accents(std::string_view text) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
@@ -67,6 +102,12 @@ std::string without_accents(std::string_view text) {
     at += std::max<std::size_t>(one.bytes, 1);
     char32_t code = one.code;
     if (one.bytes == 0 || is_invisible(code)) continue;
+    while (at < text.size()) {
+      const base::Character mark = base::character_at(text, at);
+      if (mark.bytes == 0 || composed(code, mark.code) == 0) break;
+      code = composed(code, mark.code);
+      at += mark.bytes;
+    }
     if (is_within(code, 0xff01, 94)) code -= 0xfee0;  // the wide forms of East Asian keyboards
     code = plain_letter(code);
     const auto spelled = std::find_if(kSpelledOut.begin(), kSpelledOut.end(),

@@ -128,12 +128,29 @@ std::optional<Row> erase_sums(Table& table) {
   }
 }
 
-// Whether the row has no other name or id than a word such as "Total", under which nobody has submitted.
-bool is_sum(const Roster::Student& student, const std::set<std::string>& handed_in) {
-  const auto names_sum = [&](const std::string& cell) {
-    return is_one(kSumRows, cell) && handed_in.count(plain_id(cell)) == 0;
-  };
-  return names_sum(student.called()) && std::all_of(student.ids.begin(), student.ids.end(), names_sum);
+// Whether the row begins with a word such as "Total", or has it as its name, and nobody has submitted under its ids. A
+// spreadsheet also adds up the students' numbers, and their average may be the number of a student above.
+bool is_sum(const Row& row, const Roster::Student& student, const Roster& above,
+            const std::set<std::string>& handed_in) {
+  const auto names_sum = [](const std::string& cell) { return is_one(kSumRows, cell); };
+  const auto first =
+      std::find_if(row.begin(), row.end(), [](const std::string& cell) { return !plain_id(cell).empty(); });
+  const bool has_label = !student.name.empty()
+                             ? names_sum(student.name)
+                             : std::any_of(student.ids.begin(), student.ids.end(), names_sum) ||
+                                   (first != row.end() && names_sum(*first));
+  return has_label && std::all_of(student.ids.begin(), student.ids.end(), [&](const std::string& cell) {
+           const std::string id = plain_id(cell);
+           const auto has_it = [&](const Roster::Student& other) {
+             return std::any_of(other.ids.begin(), other.ids.end(),
+                                [&](const std::string& own) { return plain_id(own) == id; });
+           };
+           const bool is_figure =
+               id.find_first_not_of("0123456789.,'e+") == id.npos && !id.starts_with('e');
+           return (names_sum(cell) || is_figure) &&
+                  (!handed_in.contains(id) ||
+                   std::any_of(above.students.begin(), above.students.end(), has_it));
+         });
 }
 
 // Which columns have ids: those with a known heading, and those with ids that the known ones lack.
@@ -227,7 +244,7 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
     student.is_maximum = std::any_of(
         row.begin(), row.end(), [](const std::string& one) { return heading_of(one) == "pointspossible"; });
     student.is_other = (student.ids.empty() && classroom::normal_id(student.name).empty()) ||
-                       is_one(kOtherRows, student.name) || is_sum(student, wanted);
+                       is_one(kOtherRows, student.name) || is_sum(row, student, roster, wanted);
     if (!student.is_person()) student.ids.clear();
     if (remarks) student.saved_remarks = (*remarks)[roster.students.size()];
     roster.students.push_back(std::move(student));

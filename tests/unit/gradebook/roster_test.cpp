@@ -114,6 +114,14 @@ TEST_CASE("A row of sums is not a student") {
   EXPECT_FALSE(is_person(",Average,8"));
   EXPECT(is_person("Sum,ksum,8"));
   EXPECT(is_person(",sum,8", {"sum"}));
+  EXPECT_FALSE(is_person("Total,3006,17"));
+  EXPECT_FALSE(is_person("Total,3.006E+03,17"));
+  EXPECT(is_person("Sum,1004,8", {"1004"}));
+  EXPECT(is_person(",1004,average"));
+  const Roster roster =
+      read_roster("course.csv", "Group,SID\nA,1001\nA,1002\nB,1003\nAverage,1002\n", {"1002"}).value();
+  EXPECT(roster.students.at(1).is_person());
+  EXPECT_FALSE(roster.students.at(3).is_person());
 }
 
 TEST_CASE("An id finds its row only if no other row fits") {
