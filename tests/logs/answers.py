@@ -51,7 +51,7 @@ CASES = [
     Case("start_refused", r"n2.*(start|data)", says=REJOIN, never=("nothing is wrong", "was shut down"), trouble=True),
     Case("removed_member_ends", r"n1.*removed", never=("memory",)),
     Case("late_heartbeats.log", "heartbeat", says=(r"disk[\s\S]*(processor|CPU)",), trouble=True),
-    Case("no_leader.log", r"no (leader|writes).* 4(\.\d)? s", says=("sync",), trouble=True),
+    Case("no_leader.log", r"no (leader|writes).* 5\.4 s", says=("sync",), trouble=True),
     Case("leader_in_refusal.log", r"192\.0\.2\.12", says=(r"192\.0\.2\.3\S* (leads|led)",), trouble=True),
     Case("elections_without_winner.log", r"no (leader|writes).* 13(\.0)? s", never=("no trouble",), trouble=True),
     Case("k3s_alarm.log", NO_SPACE, says=("answer=space-quota", "--quota-backend-bytes"), trouble=True),

@@ -486,3 +486,50 @@ TEST_CASE("a fatal line is told as what it shows, and no more") {
       {R"([2026/03/01 10:00:00.521 +08:00] [FATAL] [lib.rs:465] ["Corruption: file seqno out of range"])"},
       {"again with the same data"}, {"(certain)", "replaced"});
 }
+
+TEST_CASE("a node's liveness and disk belong to no range") {
+  const auto line = [](const std::string& tags, const std::string& message) {
+    return "W200314 19:02:21.981885 1459 storage/node_liveness.go:523  [n4," + tags + "] " + message;
+  };
+  const std::string slow = line("hb", "slow heartbeat took 4.5s");
+  expect_answer({slow, line("s4,r73/2:/Table/55", "slow heartbeat took 5s"),
+                 line("s4,r74/2:/Table/56", "slow heartbeat took 12.1s")},
+                {"The liveness heartbeats of node 4 were slow or failed (up to 12.1 s)"}, {"In range"});
+  expect_answer({slow, line("s4,r73/2:/Table/55", "have been waiting 1m0s for proposing command")},
+                {"The liveness heartbeats of node 4"});
+  // Without its range, the id of a replica would be taken for that of a node.
+  expect_answer({slow, line("s4,r73/2:/Table/55", "2 became follower at term 6")}, {},
+                {"The liveness heartbeats of 2"});
+}
+
+TEST_CASE("a line with only syslog's time takes the clock of the program") {
+  const std::string prefix = "Mar 14 07:23:12 k1 kafka[4188]: ";
+  const std::string fatal =
+      "[2025-03-14 04:23:12,167] ERROR Encountered fatal fault: Error loading metadata log record from offset 8";
+  const std::string exception = "java.lang.IllegalStateException: Tried to change broker 3";
+  const std::string quoted = "from offset 8 | " + exception;
+  expect_answer({prefix + fatal, prefix + exception}, {quoted}, {"07:23", "3 h", "Unexplained"});
+  expect_answer({fatal, exception}, {quoted});
+  expect_answer({"Mar 14 07:23:11 k1 systemd[1]: Starting Kafka", prefix + fatal,
+                 "Mar 14 07:23:13 k1 systemd[1]: error: the unit has failed"},
+                {"at 04:23:13"}, {"07:23", "3 h"});
+}
+
+TEST_CASE("the time without writes begins with a slow sync, and not with the warning at its end") {
+  const auto of_a = [](double s, const std::string& rest) {
+    return logs::at(s, "a", R"("event":)" + rest);
+  };
+  const std::string leads = of_a(1, R"("leader","term":1)");
+  const std::string sync = of_a(20, R"("slow_sync","duration":"5s")");
+  const std::string leads_again = of_a(23, R"("leader","term":2)");
+  for (const LogLines& lines : {LogLines{leads, sync, of_a(21.5, R"("no_quorum","term":1)"), leads_again},
+                                LogLines{leads, of_a(12, R"("slow_sync","duration":"6s")"), sync,
+                                         of_a(20.1, R"("no_quorum","term":1)"), leads_again},
+                                LogLines{sync, of_a(20.5, R"("no_leader")"), of_a(23, R"("no_leader")")}}) {
+    CAPTURE(answer_to(lines));
+    const logs::Account account = logs::account_of(lines);
+    REQUIRE_FALSE(account.diagnosis.findings.empty());
+    const std::optional<logs::Fact>& gap = account.diagnosis.findings.front().no_writes;
+    EXPECT(gap.value_or(logs::Fact()).amount_us == 8 * logs::kSecondUs);
+  }
+}

@@ -53,6 +53,7 @@ void Joiner::add(std::string_view text, std::uint64_t number) {
   held_.emplace_back(text, number);
   held_bytes_ += std::max(text.size(), kMinHeldBytes);
   take_apart(text, record_);
+  clocks_.learn(record_, false);
   if (record_.stamp) order_.add(*record_.stamp);
   const bool is_known = order_.steps() >= kFirstSteps || held_bytes_ >= kFirstBytes;
   if (!is_known || (order_.runs_backwards() && held_bytes_ < kMaxHeldBytes)) return;

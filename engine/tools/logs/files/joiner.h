@@ -38,6 +38,8 @@ class Joiner {
   // Passes on everything that is held. Later lines are never reversed.
   void settle();
   bool is_newest_first() const { return is_newest_first_; }
+  // It has learned from the first lines before they are passed on.
+  PrefixClocks& clocks() { return clocks_; }
   bool has_prose() const { return prose_.is_found(); }
 
  private:
@@ -58,6 +60,7 @@ class Joiner {
   std::vector<std::pair<std::string, std::uint64_t>> held_;  // with their numbers
   std::size_t held_bytes_ = 0;
   Order order_;  // of the held lines
+  PrefixClocks clocks_;
   Width width_;
   Prose prose_;
   WholeLine waiting_;  // it may continue in the next line; line breaks separate its pieces

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
+#include <utility>
 
 #include "json/json_cursor.h"
 #include "logs/lines/collectors.h"
@@ -16,12 +18,10 @@ constexpr std::uint64_t kMaxTimeUs = 1ULL << 62U;
 
 // If a line has two times, the inner one is the program's own. It may lack a zone or date that the outer one has.
 void keep_better(Record& record, const Stamp& inner) {
-  if (!record.stamp || !inner.has_year) {
-    if (!record.stamp || !record.stamp->has_year) record.stamp = inner;
-    return;
-  }
-  const Stamp outer = *record.stamp;
-  record.stamp = inner;
+  if (record.stamp && record.stamp->has_year && !inner.has_year) return;
+  record.outer_stamp = std::exchange(record.stamp, inner);
+  if (!record.outer_stamp || !inner.has_year) return;
+  const Stamp outer = *record.outer_stamp;
   if (inner.has_zone || !outer.has_zone || !outer.has_date) return;
   const TimeUs steps = floor_div(outer.time_us - inner.time_us + kQuarterUs / 2, kQuarterUs);
   record.stamp->time_us += steps * kQuarterUs;
@@ -540,8 +540,32 @@ const char* name_of(Dialect dialect) {
   return kNames[static_cast<std::size_t>(dialect)];
 }
 
+void PrefixClocks::learn(const Record& record, bool replaces) {
+  constexpr std::size_t kMaxHosts = 1000;
+  constexpr TimeUs kMaxDelayUs = 60 * kSecondUs;  // beyond it, the times differ for another reason
+  if (!record.outer_stamp || record.outer_stamp->has_zone || record.program.empty() ||
+      differences_us_.size() == kMaxHosts)
+    return;
+  const Stamp& inner = *record.stamp;
+  const Stamp& outer = *record.outer_stamp;
+  const TimeUs written_us = inner.time_us + 60 * kSecondUs * inner.zone_minutes;
+  const TimeUs apart_us =
+      written_us - (outer.has_year ? outer.time_us : in_year_of(outer.time_us, written_us));
+  const TimeUs zones_us = floor_div(apart_us + kQuarterUs / 2, kQuarterUs) * kQuarterUs;
+  if (std::abs(apart_us) > kDayUs || std::abs(apart_us - zones_us) > kMaxDelayUs) return;
+  const auto known = differences_us_.try_emplace(std::string(record.label), zones_us).first;
+  if (replaces) known->second = zones_us;
+}
+
+void PrefixClocks::adjust(Record& record) const {
+  if (!record.stamp || record.stamp->has_zone || record.outer_stamp || record.program.empty()) return;
+  const auto known = differences_us_.find(record.label);
+  if (known != differences_us_.end()) record.stamp->time_us += known->second;
+}
+
 void take_apart(std::string_view line, Record& record) {
   record.stamp.reset();
+  record.outer_stamp.reset();
   record.label = record.logger = record.program = record.source = record.message = {};
   record.dialect = Dialect::Unknown;
   record.is_cut = false;

@@ -4,7 +4,10 @@
 // was transported.
 
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "logs/lines/fields.h"
@@ -27,10 +30,11 @@ const char* name_of(Dialect dialect);  // "etcd"
 
 struct Record {
   std::optional<Stamp> stamp;
-  std::string_view label;    // the line's source by its prefix: a host, container, pod or file
-  std::string_view logger;   // "raft", "storage.raft", "rafthttp"
-  std::string_view program;  // from syslog: "etcd"
-  std::string_view source;   // "raft.rs", in the forms of TiKV and PD only
+  std::optional<Stamp> outer_stamp;  // of a prefix, if `stamp` is the program's own
+  std::string_view label;            // the line's source by its prefix: a host, container, pod or file
+  std::string_view logger;           // "raft", "storage.raft", "rafthttp"
+  std::string_view program;          // from syslog: "etcd"
+  std::string_view source;           // "raft.rs", in the forms of TiKV and PD only
   std::string_view message;
   Dialect dialect = Dialect::Unknown;
   Fields fields;
@@ -47,6 +51,18 @@ inline bool has_whole_seconds(const Record& record) {
   return record.stamp && (record.stamp->precision_us >= kSecondUs ||
                           (record.dialect == Dialect::Own && record.fields.get("whole_seconds") == "true"));
 }
+
+// Syslog may use another zone than the program. Its time is the only one in some lines, such as those of a stack trace.
+class PrefixClocks {
+ public:
+  // Learns the difference on the line's host, if the line has both times. `replaces`: an earlier one is forgotten.
+  void learn(const Record& record, bool replaces);
+  // Moves a time of syslog into the zone of the program.
+  void adjust(Record& record) const;
+
+ private:
+  std::map<std::string, TimeUs, std::less<>> differences_us_;  // by label
+};
 
 // Splits a line, which must outlive the record. Parts that are not recognised stay in the message.
 void take_apart(std::string_view line, Record& record);

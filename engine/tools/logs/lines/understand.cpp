@@ -152,7 +152,9 @@ class LineMatcher {
       reading_.ends_copy = is(RowMark::EndsCopy);
     }
     reading_.saying.self = values_[Slot::Self];
-    reading_.saying.group = reading_.known || has(Slot::Self) ? values_[Slot::Group] : "";
+    const bool is_of_machine = message_ != nullptr && message_->is(RowMark::OfMachine);
+    reading_.saying.group =
+        (reading_.known || has(Slot::Self)) && !is_of_machine ? values_[Slot::Group] : "";
     reading_.settings.cluster = values_[Slot::Cluster];
   }
 

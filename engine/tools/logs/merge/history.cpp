@@ -106,7 +106,8 @@ void History::build_indexes() {
     for (const std::uint32_t index : member.processes) {
       const Process& run = process(index);
       runs.spans.emplace_back(run.first_us, run.last_us);
-      runs.is_named = runs.is_named || run.id + run.name + run.address + run.label > 0;
+      runs.is_named = runs.is_named || run.id + run.name + run.address + run.label > 0 ||
+                      (run.store != 0 && !run.has_several_stores);
       runs.was_restored = runs.was_restored || run.restored;
     }
     std::sort(runs.spans.begin(), runs.spans.end());

@@ -42,6 +42,12 @@ void Reader::read(const WholeLine& line) {
     found_.otherwise = record_.dialect;
   const bool known =
       understand_line(line.is_command ? std::string_view() : line.text, only_, record_, reading_);
+  PrefixClocks& clocks = texts_[file_ - 1].joiner.clocks();
+  clocks.learn(record_, true);
+  clocks.adjust(record_);
+  if (!known && is_exception(record_.logger) &&
+      quote_exception(std::string(record_.logger).append(": ").append(record_.message), line.number - 1))
+    return;
   if (!products()[reading_.product].is_read) {
     found_.foreign = reading_.product;
     templates_.add(line, file_, record_, reading_, false);
@@ -79,6 +85,21 @@ void Reader::read(const WholeLine& line) {
     reading_.saying.peer = peer;
     if (buffer_.keep(event, record_, reading_)) source.note_event();
   }
+  if (const std::string_view next = up_to(line.continuation, "\n"); is_exception(next))
+    quote_exception(next, line.number);
+}
+
+// Adds an exception to the text of the known failure in that line. Returns false if the line has none.
+bool Reader::quote_exception(std::string_view exception, std::uint32_t line) {
+  if (found_.events.empty()) return false;
+  Event& event = found_.events.back();
+  if (event.place != Place{file_, line} || !event.is(Kind::Failed, Kind::RefusedStart) || event.sign == 0 ||
+      found_.texts.size() + 2 * EventBuffer::kMaxQuoted > EventBuffer::kMaxTextBytes)
+    return false;
+  event.text = found_.keep_text(std::string(found_.text(event))
+                                    .append(" | ")
+                                    .append(base::beginning(exception, EventBuffer::kMaxQuoted)));
+  return true;
 }
 
 // After a line of the level "panic", Go prints its message again, but without the error that explains it.

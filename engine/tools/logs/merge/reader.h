@@ -53,6 +53,7 @@ class Reader : public LineSink {
 
   void read(const WholeLine& line);
   bool repeats_panic();
+  bool quote_exception(std::string_view exception, std::uint32_t line);
   void keep_unread(const WholeLine& line);
   void note_zone(const Stamp& stamp);
   Source& source_of(const WholeLine& line);

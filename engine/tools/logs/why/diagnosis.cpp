@@ -1,5 +1,6 @@
 #include "logs/why/diagnosis.h"
 
+#include "logs/why/liveness_evidence.h"
 #include "logs/why/unexplained.h"
 #include "logs/why/wording.h"
 
@@ -183,11 +184,27 @@ class Doctor {
       add_member(draft->fell.members, one.leader_term->member);
     }
     draft->moved_leader = draft->moved_leader || one.leader_term != nullptr || cause.about == "no_leader";
+    if (no_writes && draft->cause->family == "slow_disk") begin_with_sync(*no_writes, one);
     if (cause.about == "no_leader" && no_writes && draft->no_writes &&
         draft->no_writes->until_us >= no_writes->from_us - kNearbyUs)
       no_writes = joined(*draft->no_writes, *no_writes);
     if (gravity(no_writes) >= gravity(draft->no_writes)) draft->no_writes = no_writes;
     return true;
+  }
+
+  // A slow sync is logged at its end. If the member's trouble follows at once, writes stopped when the sync began.
+  void begin_with_sync(Fact& gap, const Case& one) const {
+    const TimeUs noticed_us = gap.from_us;
+    for (const Event* sync :
+         history_.slow_syncs(noticed_us - history_.timeout_us(), noticed_us + kLongestSyncUs)) {
+      TimeUs from_us = sync->time_us - sync->duration_us;
+      if (one.leader_term != nullptr && !one.leader_term->before)
+        from_us = std::max(from_us, one.leader_term->from_us);
+      if (!is_in(one.fact.members, sync->self) || from_us >= gap.from_us) continue;
+      gap.amount_us += gap.from_us - from_us;
+      gap.from_us = from_us;
+      if (gap.bound != Fact::Bound::AtLeast) gap.bound = Fact::Bound::About;
+    }
   }
 
   // If a majority has no leader, the whole cluster has none. Without a list of voters, the logs may be those of a

@@ -437,6 +437,13 @@ Answer the_group(In in) {
   return Fact{.detail = word + ' ' + in.history.text(in.history.group())};
 }
 
+// A member of the case has only its Raft id as its name, which means nothing without its group.
+Answer named_by_id(In in) {
+  return holds(any_of(in.about.members, [&](MemberId member) {
+    return all_of(in.history.member(member).name, is_hex_digit);
+  }));
+}
+
 constexpr NamedFact kFactsOfAnyCase[] = {
     {"case", [](In in) { return Answer(in.about); }},
     {"at_least", [](In in) { return holds(in.about.amount_us >= duration_in(in.argument)); },
@@ -487,6 +494,7 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"show_winners", [](In in) { return holds(tell_of_leaders(in.history)); }},
     {"own_program", [](In in) { return holds(is_generic(in.history.program())); }},
     {"group", the_group},
+    {"named_by_id", named_by_id},
     {"timeout", [](In in) { return Answer(Fact{.amount_us = in.history.timeout_us()}); }},
     {"last_leader", last_leader},
 };
