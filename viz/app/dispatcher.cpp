@@ -60,6 +60,7 @@ void Dispatcher::run() {
   Workbench& bench = to_.bench;
   const CommandQueue::Batch batch = bench.screen().commands().take();
   if (batch.empty()) return;
+  if (to_.host.commanded) to_.host.commanded(batch);
   to_.rules.cancel();
   const bool had_cluster = bench.has_cluster();
   const std::uint64_t revision = bench.revision();

@@ -9,6 +9,7 @@
 #include "base/result.h"
 #include "viz/actions/file_menu.h"
 #include "viz/experiment/runner.h"
+#include "viz/screen/command_queue.h"
 
 namespace raftarium::viz {
 
@@ -70,6 +71,8 @@ struct Host {
   std::function<void(const std::string& page)> open_manual;
   // The same for a page of the answers, such as "elections.html#longest-log".
   std::function<void(const std::string& page)> open_chapter;
+  // For tests: called with the commands of a frame, before they are carried out.
+  std::function<void(const CommandQueue::Batch& batch)> commanded;
   bool reduced_motion = false;
   bool dark = true;
 };

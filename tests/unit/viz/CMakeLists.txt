@@ -8,7 +8,7 @@ raftarium_test(
     acts_test.cpp agreement_test.cpp causality_test.cpp conflicts_test.cpp controls_test.cpp exercise_test.cpp
     forms_test.cpp frame_json_test.cpp frame_test.cpp geometry_test.cpp health_test.cpp layout_test.cpp lessons_test.cpp
     linearization_test.cpp metrics_test.cpp palette_test.cpp panels_test.cpp playback_test.cpp progress_test.cpp
-    quorum_test.cpp sample_frame.cpp screen.cpp screen_anything_test.cpp screen_chance_test.cpp screen_dock_test.cpp
+    quorum_test.cpp sample_frame.cpp screen.cpp screen_chance_test.cpp screen_dock_test.cpp
     screen_faults_test.cpp screen_forms_test.cpp screen_keys_test.cpp screen_link_test.cpp screen_look_test.cpp
     screen_pointer_test.cpp screen_sessions_test.cpp screen_test.cpp screen_timeline_test.cpp screen_touch_test.cpp
     screen_walk_test.cpp screen_world_test.cpp task_set_test.cpp theme_test.cpp walk_test.cpp everyday_test.cpp
@@ -29,3 +29,11 @@ raftarium_test(
 target_compile_definitions(raftarium-test-viz PRIVATE
   RAFTARIUM_RELEASED="${PROJECT_SOURCE_DIR}/tests/released"
   RAFTARIUM_RECORDING="${PROJECT_SOURCE_DIR}/tests/fuzz/corpus/recording/vote_not_saved.ndjson")
+
+# Each visit is a process of its own.
+if(RAFTARIUM_HAS_PROCESSES)
+  raftarium_test(
+    NAME anything
+    SOURCES browser_tab.cpp gestures.cpp screen.cpp screen_anything_test.cpp visit_process.cpp visitor.cpp
+    DEPENDS hunt incident watch viz measure check logs)
+endif()
