@@ -17,6 +17,8 @@ PAPER_RAFT = [sys.executable, "-B", "-S", str(HERE / "third_paper_raft.py")]
 RUN_LINES = ("sent", "arrived", "lost", "tick", "told")
 # Recordings whose runs hit a bug that has been fixed since: the correction, and today's digest.
 CORRECTED = {HERE / "third/recordings/faults_532.json": ("failed_snapshot", "67ac5f532626f920")}
+CHAPTERS = sorted(file.relative_to(HERE).as_posix() for file in HERE.glob("*/chapters/*.md"))
+FAULTY_CHAPTERS = ("eighth/chapters/attack.md", "eighth/chapters/false_check.md")
 
 
 def since(first, pattern=None):
@@ -104,16 +106,23 @@ def test_submission_is_graded_by_an_assignment_with_reading(call):
         assert (grade["student"], grade["exercise"], grade["solved"]) == ("ada@example.org", "fastest_failover", True)
 
 
-@pytest.mark.parametrize("name", ["attack.md", "choice.md", "false_check.md", "slider.md", "switch.md"])
+@pytest.mark.parametrize("name", CHAPTERS)
 def test_link_of_a_chapter_contains_its_file(call, name):
-    link = read_json(HERE / "eighth/chapters/shared.json")[name]
-    text = (HERE / "eighth/chapters" / name).read_text(encoding="utf-8")
-    assert call(["open", link]).stdout.removeprefix(f"==> {name} <==\n").strip() == text.strip()
+    file = HERE / name
+    link = read_json(file.with_name("shared.json"))[file.name]
+    text = file.read_text(encoding="utf-8")
+    assert call(["open", link]).stdout.removeprefix(f"==> {file.name} <==\n").strip() == text.strip()
 
 
-@pytest.mark.parametrize("name", ["choice.md", "slider.md", "switch.md"])
+@pytest.mark.parametrize("name", [name for name in CHAPTERS if name not in FAULTY_CHAPTERS])
 def test_correct_chapter_passes_its_check(call, name):
-    call(["lesson", "check", HERE / "eighth/chapters" / name])
+    call(["lesson", "check", HERE / name])
+
+
+def test_first_play_with_a_torn_write_and_client_failover(call):
+    file, link = HERE / "ninth/recordings/first_play.json", read_json(HERE / "ninth/links.json")["first_play"]
+    assert digest_of(call, file) == read_json(file)["recording"]["digest"]
+    assert digest_of(call, write("link.txt", "https://example.org/" + link["link"])) == link["digest"]
 
 
 @since("third")

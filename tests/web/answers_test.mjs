@@ -185,7 +185,7 @@ test("a chapter loads its script and its styles from the version's folder", asyn
 });
 
 test('the addresses of released answers lead to them, also in another chapter', async ({ folder, context, origin }) => {
-  const released = ['sixth', 'seventh', 'eighth'].flatMap((release) =>
+  const released = ['sixth', 'seventh', 'eighth', 'ninth'].flatMap((release) =>
     Object.entries(JSON.parse(readFileSync(new URL(`../released/${release}/answers.json`, import.meta.url), 'utf8'))));
   const page = await (await context()).context.newPage();
   for (const [chapter, ids] of released) {

@@ -410,6 +410,27 @@ TEST_CASE("the workspaces of earlier releases reopen the same run, file and view
   }
 }
 
+TEST_CASE("the workspaces of the ninth release reopen a turn after its first move") {
+  const std::string text = json::read_given_file("tests/released/ninth/workspaces.json").value();
+  for (const nlohmann::json& then : nlohmann::json::parse(text)) {
+    CAPTURE(then["name"].get<std::string>());
+    Computer computer;
+    then["device"].get_to(computer.state);
+    if (then.contains("file")) {
+      // The chapter is in another folder now.
+      const std::string path = computer.path("lost_write.md");
+      std::string& workspace = computer.state["workspace"];
+      workspace.replace(0, workspace.find('&'), "file=" + base::query_encoded(path));
+      std::filesystem::copy_file("tests/released/ninth/" + then["file"].get<std::string>(), path);
+    }
+    Program program(computer);
+    EXPECT_FALSE(program.app.workbench().chrome().notice_is_bad);
+    EXPECT(program.screen.view("answer") == then["answer"].get<std::string>());
+    EXPECT((program.screen.has("card.made.1") && program.screen.has("card.move")));
+    if (then.contains("digest")) EXPECT(base::hex(program.digest()) == then["digest"].get<std::string>());
+  }
+}
+
 TEST_CASE("the File menu names the keys of macOS, and is under More in a narrow window") {
   Computer computer;
   Program program(computer);

@@ -32,6 +32,7 @@ constexpr std::array kSinceSixth{"sixth"};
 // These have only the formats that they added.
 constexpr const char* kSeventh = "seventh";
 constexpr const char* kEighth = "eighth";
+constexpr const char* kNinth = "ninth";
 
 nlohmann::json released(const std::string& release, const std::string& file) {
   std::ifstream stream(RAFTARIUM_RELEASED "/" + release + "/" + file);
@@ -133,6 +134,12 @@ bool shows(Screen& screen, const std::string& words) {
   const std::vector<NotedText> texts = screen.written();
   return std::any_of(texts.begin(), texts.end(),
                      [&](const NotedText& one) { return one.text.find(words) != std::string::npos; });
+}
+
+std::size_t moves_made(const Screen& screen) {
+  std::size_t made = 0;
+  while (screen.has("card.made." + std::to_string(made + 1))) ++made;
+  return made;
 }
 
 }  // namespace
@@ -243,7 +250,7 @@ TEST_CASE("the worksheet's links of earlier releases open the same run, and hide
 
 // Links say ?answer=ID or answers/CHAPTER.html#ID.
 TEST_CASE("each answer of earlier releases is found by its id, and from the same chapter") {
-  for (const std::string release : {"sixth", kSeventh, kEighth}) {
+  for (const std::string release : {"sixth", kSeventh, kEighth, kNinth}) {
     const nlohmann::json chapters = released(release, "answers.json");
     for (const auto& chapter : chapters.items()) {
       for (const std::string& id : chapter.value().get<std::vector<std::string>>()) {
@@ -269,26 +276,89 @@ TEST_CASE("links of earlier releases open the same step of an answer, with its s
 }
 
 // The screen may warn about a chapter, such as one with a false check, but must still play it.
-TEST_CASE("links of the eighth release to teachers' chapters open the same step of the same run") {
-  const nlohmann::json steps = released(kEighth, "chapter_steps.json");
-  REQUIRE(steps.size() > 10);
+TEST_CASE("links of earlier releases to teachers' chapters open the same step of the same run") {
   Screen screen;
-  for (const nlohmann::json& then : steps) expect_answer(screen, then);
+  for (const char* release : {kEighth, kNinth}) {
+    const nlohmann::json steps = released(release, "chapter_steps.json");
+    REQUIRE_FALSE(steps.empty());
+    for (const nlohmann::json& then : steps) expect_answer(screen, then);
+  }
 }
 
-TEST_CASE("teachers' chapters of the eighth release open as files") {
+TEST_CASE("teachers' chapters of earlier releases open as files") {
   Screen screen;
-  for (const auto& each : Texts{{"attack.md", "bug-switch"},
-                                {"choice.md", "when-to-reply"},
-                                {"false_check.md", "1"},
-                                {"slider.md", "copies"},
-                                {"switch.md", "1"}}) {
+  for (const auto& each : Texts{{"eighth/chapters/attack.md", "bug-switch"},
+                                {"eighth/chapters/choice.md", "when-to-reply"},
+                                {"eighth/chapters/false_check.md", "1"},
+                                {"eighth/chapters/slider.md", "copies"},
+                                {"eighth/chapters/switch.md", "1"},
+                                {"ninth/chapters/disks.md", "tear"},
+                                {"ninth/chapters/lost_write.md", "hasty-leader"},
+                                {"ninth/chapters/turn.md", "1"}}) {
     CAPTURE(each.first);
-    const auto text = json::read_given_file(RAFTARIUM_RELEASED "/eighth/chapters/" + each.first);
-    REQUIRE(screen.app().open_text(each.first, text.value()).ok());
+    const auto text = json::read_given_file(RAFTARIUM_RELEASED "/" + each.first);
+    REQUIRE(screen.app().open_text(each.first.substr(each.first.rfind('/') + 1), text.value()).ok());
     screen.draw(3);
     EXPECT(screen.view("answer") == each.second);
   }
+}
+
+TEST_CASE(
+    "links of the ninth release open a turn after the same moves, at its choice, or with its repair") {
+  const nlohmann::json turns = released(kNinth, "turns.json");
+  REQUIRE(turns.size() > 30);
+  Screen screen;
+  for (const nlohmann::json& then : turns) {
+    CAPTURE(then["link"].get<std::string>().substr(0, 80));
+    expect_answer(screen, then);
+    EXPECT(screen.app().notice() == "");
+    const bool is_unsolved = then["state"] == "unsolved";
+    EXPECT(screen.has("card.move") == is_unsolved);
+    if (is_unsolved) EXPECT(moves_made(screen) == then["moves"].get<std::size_t>());
+    if (then["state"] == "solved") EXPECT(screen.has("card.choice.0"));
+    const AnswerCard& card = *screen.app().workbench().selection().answer;
+    EXPECT((&card.variant() == card.spec().right_option()) == (then["state"] == "repaired"));
+  }
+}
+
+TEST_CASE("the challenges of the ninth release open their round's turn") {
+  const nlohmann::json challenges = released(kNinth, "challenges.json");
+  REQUIRE(challenges.size() > 10);
+  Screen screen;
+  for (const nlohmann::json& then : challenges) {
+    CAPTURE(then["link"].get<std::string>().substr(0, 80));
+    expect_answer(screen, then);
+    EXPECT_FALSE(screen.app().workbench().chrome().notice_is_bad);
+    EXPECT(screen.has("card.move"));
+  }
+}
+
+TEST_CASE("a reader of the ninth release keeps their record, and continues at the same round") {
+  Texts kept = released(kNinth, "device.json").get<Texts>();
+  std::string saved;
+  Screen screen({1280, 800}, device_with(kept, saved));
+  REQUIRE(screen.app().open_link("?scenario=first_election&paused").ok());
+  screen.app().welcome();
+  screen.draw(3);
+  screen.click("card.next");
+  screen.draw(3);
+  EXPECT(screen.view("answer") == "invent-timeouts");
+  REQUIRE(screen.app().open_link("?answer=invent-done").ok());
+  screen.draw(3);
+  EXPECT(screen.words_in("record.attacks").find("1 of 10") != std::string::npos);
+  EXPECT(screen.words_in("record.repairs").find("2 of 10") != std::string::npos);
+}
+
+TEST_CASE("a first play of the ninth release, with a torn write, reopens from its session and its link") {
+  expect_session(released(kNinth, "device.json").get<Texts>(), 1,
+                 released(kNinth, "sessions.json").front());
+  const nlohmann::json then = released(kNinth, "links.json")["first_play"];
+  expect_linked_run(then);
+  Screen screen;
+  REQUIRE(screen.app().open_link(then["link"].get<std::string>()).ok());
+  expect_run(screen, then);
+  EXPECT(screen.frame().cluster->client_failover);
+  EXPECT(screen.has("disk.strip.1"));
 }
 
 TEST_CASE("a student of the eighth release keeps the reading that they have done in an assignment") {
