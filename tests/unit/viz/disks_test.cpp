@@ -10,6 +10,7 @@
 #include "support/seeds.h"
 #include "support/test.h"
 #include "viz/actions/acts.h"
+#include "viz/frame/stored_log.h"
 
 namespace raftarium::viz {
 namespace {
@@ -58,6 +59,49 @@ storage::Recovered recovered_from(storage::MemoryDisk disk) {
   auto found = storage::recover(disk, std::nullopt, disk.names());
   REQUIRE(found.ok());
   return std::move(*found);
+}
+
+// Compares what the stage reads from a disk with what a restart would find, with and without the page cache.
+void expect_as_recovered(const storage::MemoryDisk& disk, const StoredLog& log) {
+  const storage::Recovered found = recovered_from(disk.without_faults());
+  storage::MemoryDisk durable = disk.without_faults();
+  durable.crash([] { return false; });
+  const storage::Recovered synced = recovered_from(durable);
+  EXPECT_FALSE(log.is_damaged);
+  EXPECT(log.snapshot == (found.snapshot != nullptr ? found.snapshot->index : raft::Index()));
+  EXPECT(log.last.index == found.replay.last_index());
+  EXPECT(log.has_torn_tail == found.end.torn.has_value());
+  EXPECT(log.term ==
+         std::max(found.replay.hard_state().term, found.votes ? found.votes->term : raft::Term()));
+  EXPECT(log.entries.empty() == (log.last.index == log.snapshot));
+  // Only the end of the log is read.
+  raft::Index index = log.last.index - log.entries.size();
+  EXPECT(index >= log.snapshot);
+  for (const StoredEntry& stored : log.entries) {
+    index = index + 1;
+    CAPTURE(index.value());
+    EXPECT(stored.entry.index == index);
+    EXPECT(stored.entry.term == found.replay.entries().term(index).term);
+    EXPECT((stored.state == StoredEntry::State::Synced) ==
+           (index <= synced.replay.last_index() &&
+            synced.replay.entries().term(index).term == stored.entry.term));
+  }
+}
+
+// Writes on slow disks. S3 is down for long enough to need the leader's snapshot, and then any server loses power.
+std::string writes_and_power_failures(base::Prng& dice) {
+  std::string actions = R"(, {"at": "200ms", "do": "set_disk", "sync_min": "20ms"},
+      {"at": "250ms", "do": "crash", "node": "S3"}, {"at": "900ms", "do": "restart", "node": "S3"})";
+  for (std::uint64_t ms = 300; ms < 2400; ms += 40) {
+    actions += base::text(R"(, {"at_ms": )", ms, R"(, "do": "put", "key": "x", "value": ")",
+                          std::string(8 + dice.below(700), 'v'), "\"}");
+  }
+  for (std::uint64_t ms = 950; ms < 2400; ms += 500) {
+    const std::string node = base::text(R"(, "node": "S)", 1 + dice.below(3), "\"}");
+    actions += base::text(R"(, {"at_ms": )", ms + dice.below(200), R"(, "do": "crash", "unsynced": "torn")",
+                          node, R"(, {"at_ms": )", ms + 350, R"(, "do": "restart")", node);
+  }
+  return actions;
 }
 
 bool has_run_of(char letter, const storage::MemoryDisk& disk) {
@@ -126,6 +170,46 @@ TEST_SUITE("disks on the stage") {
       }
     }
     for (const char* state : {"kept", "torn", "lost", "vote"}) EXPECT_MESSAGE(seen[state] > 0, state);
+  }
+
+  TEST_CASE("with snapshots, the stage reads from each disk what a restart would recover") {
+    std::map<std::string, int> seen;
+    const test::Seeds seeds = test::seeds_of("RAFTARIUM_POWER_FAILURES", {1, test::sized(4, 10, 1000)});
+    for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
+      CAPTURE(seed);
+      base::Prng dice(seed);
+      const std::string cluster =
+          base::text(kThree, R"(, "wal_segment_bytes": 4096, "snapshot_entries": )", 3 + dice.below(18),
+                     R"(, "snapshot_keep_entries": )", dice.below(3));
+      DiskScreen screen(cluster, writes_and_power_failures(dice), true, {1280, 800}, seed);
+      for (std::int64_t ms = 300; ms < 2600; ms += 13) {
+        CAPTURE(ms);
+        screen.app().seek(ms * 1000);
+        screen.draw();
+        for (const MemberView& member : screen.frame().members) {
+          const std::uint64_t id = member.id.value();
+          CAPTURE(id);
+          const StoredLog log = read_stored_log(screen.disk(id), {});
+          expect_as_recovered(screen.disk(id), log);
+          if (log.snapshot.is_zero()) continue;
+          ++seen[log.has_torn_tail ? "torn after a snapshot" : "snapshot"];
+          if (!screen.disk(id).exists("00000001.wal")) ++seen["deleted segment"];
+          if (member.process != Process::Crashed) continue;
+          EXPECT(member.status.last_index == log.last.index);
+          EXPECT(member.snapshot_index <= log.snapshot);  // its log may keep entries behind the snapshot
+          for (const auto& record : screen.drawn_records(id)) {
+            const bool is_intact = record.second == "synced" || record.second == "kept";
+            EXPECT(is_intact == (log.find(raft::Index(record.first)) != nullptr));
+            ++seen["drawn"];
+          }
+        }
+        for (const MessageView& view : screen.frame().messages)
+          seen["sent snapshot"] += static_cast<int>(view.message.type == raft::MessageType::MsgSnap);
+      }
+    }
+    for (const char* what :
+         {"snapshot", "torn after a snapshot", "deleted segment", "sent snapshot", "drawn"})
+      EXPECT_MESSAGE(seen[what] > 0, what);
   }
 
   TEST_CASE(
