@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <deque>
 #include <set>
+#include <utility>
 
 #include "base/text.h"
 #include "viz/drawing/ui.h"
@@ -64,11 +65,12 @@ inline const std::vector<CaptionClaim> kCaptionClaims{
      }},
     {"# of # voters have confirmed it",
      [](const Frame& f, ClaimNumbers n) {
-       std::set<raft::NodeId> awaited;  // whose confirmation is labelled as still on its way
-       for (const MessageView& view : f.messages) {
-         if (names_message(*f.focus, f, view)) awaited.insert(view.message.from);
-       }
-       return n[0] + awaited.size() <= n[1];
+       const std::vector<raft::ProgressView>& peers =
+           claimed_server(f, {f.focus->server.value()}).status.progress;
+       const auto confirmed = std::count_if(peers.begin(), peers.end(), [&](const raft::ProgressView& one) {
+         return !one.is_learner && one.match >= f.focus->index;
+       });
+       return std::cmp_equal(confirmed, n[0]);
      }},
     {"A client asks S# to ",
      [](const Frame& f, ClaimNumbers n) {
@@ -176,6 +178,9 @@ class Viewer {
       const std::vector<std::uint64_t> numbers = numbers_matching(caption, claim.words);
       if (!numbers.empty() && !claim.holds(*frame_, numbers)) report("a caption is out of date", caption);
     }
+    const std::vector<std::uint64_t> copies = numbers_matching(caption, "# of # voters have confirmed it");
+    if (!copies.empty() && copies[0] == copies[1] && frame_->clock && shows("stage.leading"))
+      report("a message is labelled as awaited after all have replied", caption);
   }
 
   void check_order(const std::string& headline, const std::string& whole) {
