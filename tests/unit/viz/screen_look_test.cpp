@@ -265,8 +265,11 @@ TEST_SUITE("look") {
     EXPECT(screen.frame().time_us == 3'005'000);
   }
 
+  // The walls around a lone server can leave no room for these rows, which mechanisms_test.cpp demands even on a phone.
   TEST_CASE(
-      "callouts stay on their side of a wall or have a tether, and cover no member, client or callout") {
+      "callouts cover no member, client or callout; only a mechanism's may cross a wall, on a tether") {
+    constexpr std::array kMechanisms{"check_quorum.", "ignores.",   "stale.",
+                                     "read.",         "read_note.", "read_apply."};
     std::size_t seen = 0;
     for (const char* scenario : {"split_brain", "leader_checks_quorum", "leader_without_quorum",
                                  "lease_read_slow_clock", "nemesis"}) {
@@ -289,11 +292,13 @@ TEST_SUITE("look") {
             for (const Rect& other : others) EXPECT_FALSE(overlap(box, other));
             others.push_back(box);
             ++seen;
-            if (screen.has("tether." + id)) continue;
-            for (const Border& cut : screen.app().ui().kept<StageKept>().cuts)
-              EXPECT_MESSAGE(
-                  crossings(cut.line, box.center(), screen.region("member." + id).center()) % 2 == 0, "S",
-                  id);
+            const auto has_row = [&](const char* row) { return screen.has(row + id); };
+            for (const Border& cut : screen.app().ui().kept<StageKept>().cuts) {
+              if (crossings(cut.line, box.center(), screen.region("member." + id).center()) % 2 == 0)
+                continue;
+              EXPECT_MESSAGE(std::any_of(kMechanisms.begin(), kMechanisms.end(), has_row), "S", id);
+              EXPECT_MESSAGE(has_row("tether."), "S", id);
+            }
           }
         }
       }
