@@ -41,7 +41,8 @@ void describe_question(const classroom::PlayedAnswer& round, const RoundView& vi
   card.button.clear();
   card.verdict = position.first ? spec.second_question : spec.control;
   const bool is_at_attack = round.attack && position.variant == spec.usual;
-  if (position.first && round.variant().first_answer != spec.variants[*position.first].first_answer) {
+  const lab::AnswerVariant& played = spec.variants[position.variant - (round.variant().is_sequel ? 1 : 0)];
+  if (position.first && played.first_answer != spec.variants[*position.first].first_answer) {
     card.title = "You chose: " + spec.variants[*position.first].first_answer + '.';
     card.harms = false;
   } else if (is_at_attack && position.solver == classroom::AnswerPosition::Solver::Reader) {

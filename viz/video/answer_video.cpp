@@ -46,7 +46,9 @@ base::Result<AnswerVideo> video_of_chapter(const std::string& file, std::string_
   for (const lab::Answer& answer : chapter->answers) {
     if (answer.run) ids += (ids.empty() ? "" : ", ") + answer.id;
     if (link.has("answer") ? answer.id != link.value("answer") : !answer.run) continue;
-    return video_of_answer(answer, link);
+    auto video = video_of_answer(answer, link);
+    if (video) video->owner = std::make_shared<const lab::Chapter>(*chapter);
+    return video;
   }
   if (ids.empty()) return base::Error{file + ": no answer of this chapter has a run"};
   return base::Error{"answer: expected one of " + ids + "; got \"" + base::printable(link.value("answer")) +

@@ -28,8 +28,9 @@ struct AnswerVideo {
   std::size_t variant;
   classroom::AnswerRun run;
   std::vector<Shot> shots{};
-  std::string question{};                    // for the caption
-  std::optional<std::size_t> linked_step{};  // that the link names
+  std::string question{};                       // for the caption
+  std::optional<std::size_t> linked_step{};     // that the link names
+  std::shared_ptr<const lab::Chapter> owner{};  // a teacher's chapter; null if the answer is built in
 
   void add_image(std::size_t step) { shots.push_back({step, run.ends.at(step).time_us, true}); }
   // Its movement, and then the time to read its sentence. `rate`: frames per second.
