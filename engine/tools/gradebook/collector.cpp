@@ -9,6 +9,7 @@
 #include "archive/tar_stream.h"
 #include "archive/zip_archive.h"
 #include "base/text.h"
+#include "classroom/submission.h"
 #include "formats/mail.h"
 #include "gradebook/documents.h"
 #include "json/json_reader.h"
@@ -147,7 +148,7 @@ void Collector::add_mail(const std::string& name, const std::string& bytes, int 
                              classroom::read_submission(file, text).ok();
     if (!may_be_work || found_.files.size() + found_.unread.size() >= kMaxFiles) continue;
     has_attachment = true;
-    add(name + '/' + file, std::move(content), layer);
+    add(base::text(name, '/', file), std::move(content), layer);
   }
   std::string work = submission_within(parts.text);
   if (has_attachment && classroom::link_without_work(work) == 0) return;
