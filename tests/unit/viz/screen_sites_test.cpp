@@ -6,6 +6,7 @@
 #include "base/strings.h"
 #include "lab/scenario/settings.h"
 #include "lab/scenario/sites.h"
+#include "lab/timeline/present_cluster.h"
 #include "screen.h"
 #include "support/test.h"
 #include "text_faults.h"
@@ -123,6 +124,23 @@ TEST_SUITE("sites on the screen") {
     EXPECT(lies_within(screen.region("client"), screen.region("site.3")));
     screen.click("member.4");
     EXPECT(screen.shows("panel.side", "Frankfurt"));
+  }
+
+  TEST_CASE("Undo takes back the first site, and Redo brings it back") {
+    Screen screen;
+    REQUIRE(screen.app().open_link("?scenario=new_cluster&paused").ok());
+    screen.draw(3);
+    screen.click("settings.sites");
+    screen.click("sites.tokyo");
+    REQUIRE(!screen.frame().cluster->sites.empty());
+    const sim::WorldConfig with_site = *screen.frame().cluster;
+    screen.app().steer(cmd::Undo{});
+    screen.draw(3);
+    EXPECT(screen.frame().cluster->sites.empty());
+    EXPECT(!lab::is_same_cluster(*screen.frame().cluster, with_site));
+    screen.app().steer(cmd::Redo{});
+    screen.draw(3);
+    EXPECT(lab::is_same_cluster(*screen.frame().cluster, with_site));
   }
 
   TEST_CASE("a site fails and restarts, each as one step of Undo") {

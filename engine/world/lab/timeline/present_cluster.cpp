@@ -153,8 +153,10 @@ sim::WorldConfig cluster_now(const Timeline& timeline) {
 bool is_same_cluster(const sim::WorldConfig& a, const sim::WorldConfig& b) {
   const auto fields = sim::settings();
   const auto agree = [&](const sim::Setting& field) { return field.get(a) == field.get(b); };
-  const bool has_same_sites = a.sites.empty() || (a.sites.table().names == b.sites.table().names &&
-                                                  a.sites.table().of_servers == b.sites.table().of_servers);
+  const bool has_same_sites = a.sites.empty() || b.sites.empty()
+                                  ? a.sites.empty() == b.sites.empty()
+                                  : a.sites.table().names == b.sites.table().names &&
+                                        a.sites.table().of_servers == b.sites.table().of_servers;
   return std::all_of(fields.begin(), fields.end(), agree) && a.learners == b.learners &&
          a.spares == b.spares && a.names == b.names && has_same_sites &&
          std::equal(a.own.begin(), a.own.end(), b.own.begin(), b.own.end(), servers_agree);

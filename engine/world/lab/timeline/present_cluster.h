@@ -15,7 +15,8 @@ sim::WorldConfig settings_now(const sim::World& world);
 // their sites, given names and own settings. Faults such as crashes and cuts are not part of it.
 sim::WorldConfig cluster_now(const Timeline& timeline);
 
-// Whether two results of cluster_now() on one branch are the same. Much faster than setting_differences().
+// Whether two clusters have the same settings, servers and sites. It ignores what no action can change, such as rules
+// and round trips. Much faster than setting_differences().
 bool is_same_cluster(const sim::WorldConfig& a, const sim::WorldConfig& b);
 
 }  // namespace raftarium::lab
