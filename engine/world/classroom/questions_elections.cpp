@@ -188,7 +188,7 @@ std::optional<Question> term_after_timeout(const Asker& asker) {
   }
   const raft::Term before = trial.world().member(node).node().term();
   trial.act(act(Kind::Isolate, node));
-  if (!trial.act(act(Kind::Timeout, node))) return std::nullopt;
+  if (!trial.act(act(Kind::Timeout, node)) || !trial.world().member(node).running()) return std::nullopt;
   const raft::Term after = trial.world().member(node).node().term();
 
   question.text +=

@@ -99,6 +99,7 @@ std::optional<Question> entry_lost(const Asker& asker) {
     const bool up = trial.world().process(node) == sim::ProcessState::Running;
     const bool leads = up && trial.wins(node);
     const auto replaced = [&](const sim::World& world) {
+      if (!world.member(node).running()) return false;
       const raft::RawNode& core = world.member(node).node();
       const bool has_own = core.term_of(core.commit()).term == core.term();
       return core.commit() >= entry->index || (has_own && core.commit() == core.last_index());

@@ -131,7 +131,10 @@ bool Trial::wins(raft::NodeId node) {
     still.drift_ppm = kStandsStill;
     act(still);
   }
-  const auto term = [&] { return world_.member(node).node().term(); };
+  // A random fault or a failing disk may stop the server at any step.
+  const auto term = [&] {
+    return world_.member(node).running() ? world_.member(node).node().term() : raft::Term();
+  };
   raft::Term highest;
   for (const raft::NodeId other : waiting) highest = std::max(highest, world_.member(other).node().term());
   const sim::WorldConfig& config = world_.config();

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "classroom/library.h"
 #include "exhaustive.h"
 #include "support/seeds.h"
 #include "support/test.h"
@@ -327,6 +328,17 @@ TEST_CASE("The same moment and seed give the same question") {
   std::set<QuestionKind> kinds;
   for (std::uint64_t seed = 0; seed < 100; ++seed) kinds.insert(ask_anything(random.world(), seed)->kind);
   EXPECT(kinds.size() >= kAlwaysThere);
+}
+
+TEST_CASE("Every question can be asked while random faults stop servers") {
+  lab::Timeline timeline(built_in_scenario("nemesis").value());
+  for (const sim::TimeUs time_us : {1'600'000, 3'200'000, 5'600'000}) {
+    timeline.run_until(time_us);
+    std::size_t asked = 0;
+    for (std::size_t kind = 0; kind < kQuestionKinds; ++kind)
+      asked += ask(timeline.world(), static_cast<QuestionKind>(kind), 1) ? 1 : 0;
+    EXPECT(asked >= kAlwaysThere);
+  }
 }
 
 }  // namespace raftarium::classroom
