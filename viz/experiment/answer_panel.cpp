@@ -85,7 +85,7 @@ void draw_chart_caption(const StudyRoom& room, Rect& rest) {
 
 void draw_metrics_row(const StudyRoom& room, Rect& rest) {
   Ui& ui = room.ui;
-  Study& study = room.study;
+  const Study& study = room.study;
   const std::vector<measure::Metric>& metrics = study.plan().metrics();
   if (metrics.size() < 2) return;
   Rect row = rest.cut_top(room.control() + 4);
@@ -95,7 +95,7 @@ void draw_metrics_row(const StudyRoom& room, Rect& rest) {
     const Rect tab = row.cut_left(ui.narrow() ? share : ui.button_width(metrics[i].label) + 6);
     if (draw_tab(ui, tab, Words("experiment.metric.") + metrics[i].key, metrics[i].label,
                  i == study.metric()))
-      study.choose_metric(i);
+      room.desk.choice.metric = i;
   }
   rest.cut_top(6);
 }
@@ -103,7 +103,7 @@ void draw_metrics_row(const StudyRoom& room, Rect& rest) {
 // Chooses the one variant that is shown.
 void draw_variant_slider(const StudyRoom& room, Rect& rest) {
   Ui& ui = room.ui;
-  Study& study = room.study;
+  const Study& study = room.study;
   const Theme& theme = ui.theme();
   const std::size_t last = study.plan().rows.size() - 1;
   if (study.experiment().slider.empty() || last == 0) return;
@@ -117,14 +117,14 @@ void draw_variant_slider(const StudyRoom& room, Rect& rest) {
   const Rect area = whole.inset(std::max(10.0F, whole.w / 2 - 260), 0);
   const std::optional<std::size_t> to =
       step_slider(ui, "experiment", area, {study.row(), study.row() + 1, last + 1}).to;
-  if (to) study.choose_row(*to);
+  if (to) room.desk.choice.row = to;
   rest.cut_top(6);
 }
 
 // The median request of the chosen row, as a bar of its parts.
 void draw_request_bar(const StudyRoom& room, Rect& rest) {
   Ui& ui = room.ui;
-  Study& study = room.study;
+  const Study& study = room.study;
   if (study.experiment().question != measure::Question::Latency) return;
   // A request that is forwarded, or that waits behind others, is not divided into parts.
   if (study.summary(study.row())[study.metric()]
@@ -162,7 +162,7 @@ float legend_height(const StudyRoom& room) {
 
 void draw_chart_legend(const StudyRoom& room, Rect area) {
   Ui& ui = room.ui;
-  Study& study = room.study;
+  const Study& study = room.study;
   if (study.shown_runs() == 0) return;
   Rect links = ui.narrow() ? area.cut_bottom(kTouchTarget) : area.cut_right(276);
   const bool is_time = study.plan().metrics()[study.metric()].unit == measure::Unit::Microseconds;

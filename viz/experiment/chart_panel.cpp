@@ -75,7 +75,7 @@ void take_row(const StudyRoom& room, std::size_t row, const Rect& label, const R
   const measure::Row& its = room.study.plan().rows[row];
   const Item it = ui.item("experiment.row." + digits(row), label);
   ui.call(Words("Answer for ") + its.phrase, row == room.study.row());
-  if (it.clicked) room.study.choose_row(row);
+  if (it.clicked) room.desk.choice.row = row;
   if (row == room.study.row() || it.hovered)
     fill(ui.list(), whole, ink(ui.theme().accent, row == room.study.row() ? 0.06F : 0.03F), kCorner);
 }
@@ -259,7 +259,7 @@ float chart_height(const StudyRoom& room) {
 
 void draw_chart(const StudyRoom& room, Rect area, const Rect& visible) {
   Ui& ui = room.ui;
-  Study& study = room.study;
+  const Study& study = room.study;
   std::optional<RunId>& tapped = room.desk.tapped;
   ui.region("experiment.chart", area);
   Rect& callout = ui.kept<TappedCallout>().box;

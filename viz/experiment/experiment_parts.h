@@ -25,8 +25,16 @@ struct ExperimentDraft {
   std::string error{};
 };
 
+// What the user has chosen in this frame. The study changes only after all panels have drawn it.
+struct StudyChoice {
+  std::optional<std::size_t> row{};
+  std::optional<std::size_t> metric{};
+  bool toggles_runs = false;  // cancels them, or begins them again
+};
+
 // The state of the panels.
 struct StudyDesk {
+  StudyChoice choice{};
   std::optional<RunId> tapped{};  // by a finger, which cannot hover
   ExperimentDraft draft{};
 };
@@ -45,7 +53,7 @@ struct QuestionRoom {
 };
 
 struct StudyRoom : QuestionRoom {
-  Study& study;
+  const Study& study;
 
   void watch(const measure::RunDetail& run) const {
     commands.steer(

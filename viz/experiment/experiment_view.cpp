@@ -130,7 +130,7 @@ void ExperimentView::draw_choosers(const QuestionRoom& room, Rect& rest, std::st
     const Words done = Words(base::grouped(study_->results().runs())) + " of " +
                        base::grouped(study_->plan().runs) + " runs";
     if (press({runs ? "experiment.cancel" : "experiment.restart", runs ? "Cancel" : "Run all", done, ""}))
-      runs ? study_->cancel() : study_->restart();
+      desk_.choice.toggles_runs = true;
   } else if (ui.narrow() && press({"experiment.variants", "Rows …", "", ""})) {
     room.selection.open_popup = "variants";
   }
@@ -166,6 +166,10 @@ void ExperimentView::draw(Selection& selection, CommandSink& commands, Ui& ui, R
   ui.begin_area(Area::Dock);
   if (!study_) return draw_refusal(room, area.inset(ui.narrow() ? 12 : 32, 20));
   draw_answer({room, *study_}, area);
+  const StudyChoice choice = std::exchange(desk_.choice, {});
+  if (choice.row) study_->choose_row(*choice.row);
+  if (choice.metric) study_->choose_metric(*choice.metric);
+  if (choice.toggles_runs) study_->is_running() ? study_->cancel() : study_->restart();
   if (study_->is_running()) {
     const float share =
         static_cast<float>(study_->results().runs()) / static_cast<float>(study_->plan().runs);

@@ -96,7 +96,7 @@ std::optional<RunId> Study::violating_run() const {
   return std::nullopt;
 }
 
-const measure::RunDetail& Study::detail(RunId id) {
+const measure::RunDetail& Study::detail(RunId id) const {
   for (const Inspected& one : inspected_) {
     if (one.id == id) return one.detail;
   }

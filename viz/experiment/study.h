@@ -67,7 +67,7 @@ class Study {
   // Of the chosen row if it has one.
   std::optional<RunId> violating_run() const;
   // Plays the run again, unless it is one of the last two. The result is valid until the next call.
-  const measure::RunDetail& detail(RunId id);
+  const measure::RunDetail& detail(RunId id) const;
 
  private:
   struct Inspected {
@@ -87,7 +87,7 @@ class Study {
   measure::Chart chart_;
   std::size_t row_ = 0;
   std::size_t metric_ = 0;
-  std::vector<Inspected> inspected_;  // the newest last
+  mutable std::vector<Inspected> inspected_;  // a cache, the newest last
 };
 
 }  // namespace raftarium::viz

@@ -196,7 +196,7 @@ float draw_table_answers(const EditorRoom& room, const Rect& area) {
     const bool is_open = room.question == row.question;
     const Item it = ui.item(row.name, card);
     ui.call(Words(row.words) + " " + brief, is_open);
-    if (it.clicked) room.question = row.question;
+    if (it.clicked) room.next_question = row.question;
     fill(ui.list(), card, ink(it.hovered ? theme.hover : theme.raised), kCorner);
     outline(ui.list(), card, ink(is_open ? theme.accent : theme.line), kCorner, is_open ? 2.0F : 1.0F);
     const Pen pen = ui.semibold(type::kLarge, brief == "No"    ? theme.bad

@@ -29,11 +29,14 @@ struct TableAnswers {
   std::optional<base::Result<tables::Repair>> repair;
 };
 
+// All panels of a frame draw the same table, with its answers. What they change is drawn by the next frame.
 struct EditorRoom {
-  TableDraft& draft;
+  const TableDraft& draft;
   const TableAnswers& answers;
   const sim::WorldConfig& rules;  // the settings of the document's cluster
-  TableQuestion& question;        // the one whose reasons are shown
+  const TableQuestion question;   // the one whose reasons are shown
+  TableDraft& next_draft;
+  TableQuestion& next_question;
   CommandSink& commands;
   Ui& ui;
 

@@ -97,7 +97,7 @@ void draw_grid_cell(const EditorRoom& room, std::size_t row, std::size_t column,
                                         : raft::Term();
   const Item it = ui.item("table.cell." + digits(row + 1) + "." + digits(column), place, false);
   if (it.clicked && !(it.dragged && ui.kept<GridScroll>().left_behind)) {
-    room.draft.move_to(row, column);
+    room.next_draft.move_to(row, column);
     ui.clear_focus();
   }
   const Rect cell = place.inset(2, 2);
@@ -208,7 +208,7 @@ float draw_table_grid(const EditorRoom& room, const Rect& area) {
     if (length >= first + shown) {
       const Rect more{x_of(first + shown), strip.y, kTouchTarget, height};
       if (ui.item("table.more." + digits(row + 1), more, false).clicked)
-        room.draft.move_to(row, std::min(length, std::max(first + shown, first + 2 * shown - 3)));
+        room.next_draft.move_to(row, std::min(length, std::max(first + shown, first + 2 * shown - 3)));
       draw_text(ui.list(), ui.regular(type::kSmall, theme.accent),
                 {x_of(first + shown) + 2, strip.center().y}, "+" + digits(length + 1 - first - shown));
       if (!ui.narrow()) continue;  // it takes the place of the votes

@@ -73,7 +73,7 @@ bool LogEditor::take_keys(Ui& ui, CommandSink& commands) {
   if (ui.popup_is_open() || ImGui::GetIO().WantTextInput) return false;
   // Not in its first picture: that Ctrl + V has opened the editor. A page gets an event of its own.
   if (drawn_in_ == ImGui::GetFrameCount() - 1 && !request_paste_ && pressed_with_ctrl(ImGuiKey_V))
-    paste_clipboard({draft_, answers_, rules_, question_, commands, ui});
+    paste_clipboard(room_for(commands, ui));
   if (pressed_with_ctrl(ImGuiKey_C)) copy();
   if (!ui.focus().empty() && !ui.has_focus(kGridStop)) return false;
   take_grid_keys(ui);
@@ -85,8 +85,12 @@ bool LogEditor::take_keys(Ui& ui, CommandSink& commands) {
   return true;
 }
 
+EditorRoom LogEditor::room_for(CommandSink& commands, Ui& ui) {
+  return {shown_, answers_, rules_, question_, draft_, question_, commands, ui};
+}
+
 void LogEditor::draw(CommandSink& commands, Ui& ui, const Rect& area, bool has_answers) {
-  const EditorRoom room{draft_, answers_, rules_, question_, commands, ui};
+  const EditorRoom room = room_for(commands, ui);
   drawn_in_ = ImGui::GetFrameCount();
   answer();
   draw_panels(room, area, has_answers);
@@ -95,7 +99,7 @@ void LogEditor::draw(CommandSink& commands, Ui& ui, const Rect& area, bool has_a
 }
 
 void LogEditor::draw_popups(CommandSink& commands, Ui& ui) {
-  const EditorRoom room{draft_, answers_, rules_, question_, commands, ui};
+  const EditorRoom room = room_for(commands, ui);
   const auto question = choose_table_question(room, std::exchange(wants_exercise_, false));
   const base::Status made = question ? make_exercise(*question) : base::Status();
   room.report(made);
@@ -166,7 +170,8 @@ void LogEditor::use_rules_of(const sim::WorldConfig& cluster) {
 }
 
 void LogEditor::answer() {
-  const tables::Table& table = draft_.table();
+  shown_ = draft_;
+  const tables::Table& table = shown_.table();
   if (std::exchange(answered_, draft_.version()) != draft_.version()) {
     answers_ = {tables::contradictions(table),  std::nullopt,
                 tables::elections(table),       tables::safety(table),
@@ -186,7 +191,6 @@ void LogEditor::answer() {
   }
 }
 
-// The panels that read the answers come first, because the buttons after them change the table.
 void LogEditor::draw_panels(const EditorRoom& room, Rect rest, bool has_answers) {
   Ui& ui = room.ui;
   fill(ui.list(), rest, ink(ui.theme().panel));
@@ -225,7 +229,7 @@ void LogEditor::draw_panels(const EditorRoom& room, Rect rest, bool has_answers)
 float LogEditor::draw_grid(const EditorRoom& room, Rect area, float most_height) {
   Ui& ui = room.ui;
   ui.begin_area(Area::Card);
-  const float above = refused_ != draft_.version()
+  const float above = refused_ != shown_.version()
                           ? 0
                           : draw_wrapped(ui.list(), ui.medium(type::kBody, ui.theme().warning), area.min(),
                                          area.w, refusal_) +
@@ -248,7 +252,7 @@ void LogEditor::draw_first_tools(const EditorRoom& room, ButtonFlow& flow) {
           {"table.paste", "Paste", "Paste a table from an exam sheet or a spreadsheet.", "Ctrl + V"}))
     paste_clipboard(room);
   if (flow.press({"table.add", "Add server", "", "", Icon::None, Button::Style::Plain,
-                  draft_.table().rows.size() < tables::kMaxServers}))
+                  shown_.table().rows.size() < tables::kMaxServers}))
     draft_.add_server();
 }
 
@@ -256,7 +260,7 @@ float LogEditor::draw_tools(const EditorRoom& room, const Rect& area) {
   Ui& ui = room.ui;
   ui.begin_area(Area::Inspector);
   ButtonFlow flow{room, area};
-  const std::size_t servers = draft_.table().rows.size();
+  const std::size_t servers = shown_.table().rows.size();
   const auto press = [&](std::string_view name, std::string_view label, const char* tooltip,
                          const char* key = "", bool enabled = true) {
     return flow.press(
@@ -267,7 +271,7 @@ float LogEditor::draw_tools(const EditorRoom& room, const Rect& area) {
     draft_.remove_server();
   if (press("unknown", "Unknown log", "The question does not show this server's log.", "?"))
     draft_.type('?');
-  if (press("crash", draft_.table().rows[draft_.row()].crashed ? "Restart" : "Crash",
+  if (press("crash", shown_.table().rows[shown_.row()].crashed ? "Restart" : "Crash",
             "A crashed server neither votes nor campaigns."))
     draft_.toggle_crash();
   if (press("clear", "Clear", "Empty all logs.")) draft_.replace({std::vector<tables::Row>(servers)});
@@ -315,7 +319,7 @@ void LogEditor::draw_keypad(Ui& ui, const Rect& area) {
 base::Status LogEditor::make_exercise(TableQuestion question) {
   if (question == TableQuestion::Occur && search_)
     return base::Error{"The search for a history has not ended yet."};
-  auto file = exercise_of(draft_.table(), question, draft_.row(),
+  auto file = exercise_of(shown_.table(), question, shown_.row(),
                           answers_.occurrence ? &*answers_.occurrence : nullptr, rules_);
   if (!file) return file.error();
   exercise_ = std::move(*file);

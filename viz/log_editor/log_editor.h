@@ -48,6 +48,7 @@ class LogEditor {
  private:
   void take_grid_keys(Ui& ui);
   void press_in_grid(Ui& ui, ImGuiKey key);
+  EditorRoom room_for(CommandSink& commands, Ui& ui);
   void answer();
   void draw_panels(const EditorRoom& room, Rect rest, bool has_answers);
   float draw_grid(const EditorRoom& room, Rect area, float most_height);
@@ -63,6 +64,7 @@ class LogEditor {
   std::function<void(const std::string&)> copy_;
   std::function<void()> request_paste_;
   TableDraft draft_;
+  TableDraft shown_;  // `draft_` when the frame began; `answers_` are about it
   PasteReport pasted_;
   std::string refusal_;         // why the table that was asked for is not shown
   std::uint64_t refused_ = 0;   // version of the draft that is shown instead

@@ -21,7 +21,7 @@ class PasteReport {
   float draw(const EditorRoom& room, const Rect& area);
   // Belongs directly above the answers, and stays after the card is closed. Returns the height that it took.
   float draw_assumptions(const EditorRoom& room, const Rect& area) const;
-  // Carries out a click of the last draw(). That waits until no panel reads the old table's answers any more.
+  // Carries out a click of the last draw(). That waits, because draw() still reads the attempt that was clicked.
   base::Status apply_click(TableDraft& draft);
 
  private:

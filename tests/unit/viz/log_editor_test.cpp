@@ -52,6 +52,27 @@ struct TableUser {
 }  // namespace
 
 TEST_SUITE("log editor") {
+  TEST_CASE("log editor: a button changes the table only for the next frame") {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 2000}}) {
+      for (const char* button : {"table.add", "table.remove", "table.paste", "table.crash", "table.clear",
+                                 "table.figure_6", "table.cell.2.1", "table.elect"}) {
+        CAPTURE(size.x);
+        CAPTURE(button);
+        TableUser user("?logs=1.2-1-1.1.1&ask=repair", size);
+        user.clipboard = "1; 1; 1; 1; 1 1";
+        const std::string before =
+            user.screen.words_in("table.reasons") + user.screen.words_in("table.grid");
+        user.screen.app().ui().press(button);
+        const std::vector<NotedText> pressed = user.screen.written();
+        EXPECT(user.screen.words_in("table.reasons", pressed) +
+                   user.screen.words_in("table.grid", pressed) ==
+               before);
+        user.screen.draw(2);
+        EXPECT(user.screen.words_in("table.reasons") + user.screen.words_in("table.grid") != before);
+      }
+    }
+  }
+
   TEST_CASE("log editor: terms are typed as they are written, and undone") {
     TableUser user("?logs=empty");
     user.screen.type("1 1 12; 1 _ 2; ?");

@@ -68,6 +68,25 @@ struct Experimenter {
 constexpr const char* kFortyFailovers = R"({"experiment": 1, "question": "failover", "runs": 40,
   "variants": [{"set": ["election_timeout=150ms"]}, {"set": ["election_timeout=600ms"]}]})";
 
+TEST_CASE("experiment: a button changes the chart only for the next frame") {
+  for (const char* button : {"experiment.metric.write", "experiment.row.1", "experiment.restart"}) {
+    CAPTURE(button);
+    Experimenter one;
+    one.open(kFortyFailovers);
+    one.play(5);
+    one.screen.click("experiment.cancel");
+    const auto all_words = [&] {
+      std::string words;
+      for (const NotedText& text : one.screen.written()) words += text.text + '\n';
+      return words;
+    };
+    const std::string before = all_words();
+    one.screen.app().ui().press(button);
+    EXPECT(all_words() == before);
+    EXPECT(all_words() != before);
+  }
+}
+
 TEST_CASE("experiment: Measure runs the open cluster a thousand times, and dots appear while it does") {
   Experimenter one;
   REQUIRE(one.screen.app().open("three_sites").ok());
