@@ -162,7 +162,9 @@ void Sharing::tell_changes() {
   const bool presents = bench_.selection().presenting;
   if (std::exchange(told_presenting_, presents) != presents && host_.presents) host_.presents(presents);
   const std::pair now(bench_.revision(), views_.editor().revision());
-  const std::string position = bench_.activity().position_in_link();
+  // The address of a newly opened task has no position, even if the task before it was at the same one.
+  std::string position = bench_.activity().position_in_link();
+  if (!position.empty()) position += bench_.activity().task().name;
   const bool has_stepped = std::exchange(told_position_, position) != position;
   if (!host_.changed || !bench_.has_cluster() || (std::exchange(told_, now) == now && !has_stepped)) return;
   auto link =

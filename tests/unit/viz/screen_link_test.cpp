@@ -38,6 +38,17 @@ std::string seen(const Screen& screen) {
 }  // namespace
 
 TEST_SUITE("links") {
+  TEST_CASE("the address keeps its position when another task opens at the same one") {
+    std::string address;
+    Host host;
+    host.changed = [&](const std::string& link, const std::string&) { address = link; };
+    Screen screen({1280, 800}, host);
+    for (const char* link : {"?answer=longest-log&step=2", "?answer=figure-8&step=2"}) {
+      REQUIRE(screen.app().open_link(link).ok());
+      EXPECT(address == link);
+    }
+  }
+
   TEST_CASE("errors in a link are shown over the list of scenarios") {
     Screen phone({390, 844});
     const base::Status opened = phone.app().open_link("?lesson=nobody");
