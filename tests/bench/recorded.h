@@ -41,6 +41,19 @@ inline const std::map<std::string_view, double> kRecorded = {
     // viz
     {"a changed setting at 10 s, split_brain, against playing without a screen", 1 / 2.0},
     {"a changed setting at 10 s, nemesis, against playing without a screen", 1 / 1.6},
+    {"5 members, 10000 entries: logs, against fixed work", 0.141},
+    {"5 members, 10000 entries: space_time, against fixed work", 0.0801},
+    {"5 members, 10000 entries: disk, against fixed work", 0.13},
+    {"5 members, 10000 entries: clients, against fixed work", 0.114},
+    {"5 members, 10000 entries: metrics, against fixed work", 0.108},
+    {"15 members, 100000 entries: logs, against fixed work", 0.0262},
+    {"15 members, 100000 entries: space_time, against fixed work", 0.023},
+    {"15 members, 100000 entries: disk, against fixed work", 0.0264},
+    {"15 members, 100000 entries: clients, against fixed work", 0.0269},
+    {"15 members, 100000 entries: metrics, against fixed work", 0.0229},
+    {"a picture of two runs, against fixed work", 0.64},
+    // page
+    {"a frame of the page, against fixed work", 0.0871},
 };
 
 }  // namespace raftarium::bench

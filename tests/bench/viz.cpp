@@ -6,9 +6,11 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cmath>
 #include <cstdint>
 #include <cstdlib>
 #include <iostream>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -101,21 +103,45 @@ void click(viz::App& app, const std::string& region) {
   for (int i = 0; i < 60; ++i) draw(app);
 }
 
-// Returns the time of draw() after each of the next events. The event itself does not count.
-double moving_ms(viz::App& app, std::int64_t from_us, int repeats) {
-  return bench::median(repeats, [&] {
-    constexpr int kPictures = 60;
-    app.seek(from_us);
-    draw(app);
-    double total = 0;
-    for (int i = 0; i < kPictures; ++i) {
-      app.step_unseen();
-      const double start = bench::cpu_seconds();
-      draw(app);
-      total += bench::cpu_seconds() - start;
+// Returns the time of one round of work that uses none of our code, so that only the machine changes it. Like a frame,
+// it branches, follows pointers and formats numbers. Changing it outdates the ratios in recorded.h.
+double fixed_work_ms() {
+  constexpr int kRounds = 200;
+  constexpr std::size_t kNumbers = 1500;
+  std::vector<std::uint32_t> numbers(kNumbers);
+  std::uint32_t state = 1;
+  const double start = bench::cpu_seconds();
+  for (int round = 0; round < kRounds; ++round) {
+    std::map<std::string, float> sums;
+    for (std::uint32_t& number : numbers) {
+      number = state = state * 1'664'525 + 1'013'904'223;
+      sums[std::to_string(number >> 24U)] += std::sqrt(static_cast<float>(number));
     }
-    return 1000 * total / kPictures;
-  });
+    std::sort(numbers.begin(), numbers.end());
+    bench::keep(sums);
+    bench::keep(numbers);
+  }
+  return 1000 * (bench::cpu_seconds() - start) / kRounds;
+}
+
+// No frame meets this goal, so its ratio in recorded.h decides whether it has become slower.
+bench::Rival fixed_work() {
+  return {kWasm ? "fixed work in WebAssembly" : "fixed work", bench::at_least(1), fixed_work_ms};
+}
+
+// Returns the time of draw() after each of the next events. The event itself does not count.
+double moving_ms(viz::App& app, std::int64_t from_us) {
+  constexpr int kPictures = 60;
+  app.seek(from_us);
+  draw(app);
+  double total = 0;
+  for (int i = 0; i < kPictures; ++i) {
+    app.step_unseen();
+    const double start = bench::cpu_seconds();
+    draw(app);
+    total += bench::cpu_seconds() - start;
+  }
+  return 1000 * total / kPictures;
 }
 
 // Returns the time to draw an unchanged picture.
@@ -200,7 +226,7 @@ void measure_load(const Load& load, bench::Goal goal, bench::Report& report, int
       if (!wanted(tab)) continue;
       click(app, std::string("tab.") + tab);
       const std::string picture = what + tab;
-      report.add({picture, "ms", goal, moving_ms(app, load.end_us(), repeats)});
+      report.compare({picture, "ms", goal}, [&] { return moving_ms(app, load.end_us()); }, {fixed_work()});
       report.add({picture + ", unchanged", "ms", goal, unchanged_ms(app, repeats)});
       report.add({picture + ", unchanged, allocations", "", bench::at_most(0), allocations(app)});
     }
@@ -265,7 +291,7 @@ void measure_comparison(bench::Report& report) {
     return 1000 * (bench::cpu_seconds() - start) / kPictures;
   };
   report.compare({metric, "ms", bench::lower()}, [&] { return playing_ms(true); },
-                 {{"one run", bench::at_least(1 / 2.2), [&] { return playing_ms(false); }}});
+                 {{"one run", bench::at_least(1 / 2.2), [&] { return playing_ms(false); }}, fixed_work()});
 }
 
 constexpr std::string_view kQuestion =

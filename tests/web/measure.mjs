@@ -5,18 +5,23 @@
 // which is printed. So a missed goal is reported, and is not a regression (Figure::floor() in tests/bench/bench.h).
 //
 // An experiment is measured without those limits, from the click on "Measure". That includes starting its workers.
+//
+// The frames of a playing scenario are measured in turn with fixed work, both in processor time of the page's thread.
+// The exit status is 1 if their ratio has regressed from its value in tests/bench/recorded.h.
 
+import { readFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { serve } from '../../web/serve.mjs';
-import { launch } from './browser.mjs';
+import { launch, watchedContext } from './browser.mjs';
 import { Lab } from './lab.mjs';
 
 const network = { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8 };
 const slower = 4;
 // In ms.
 const goals = { 'first screen': 500, 'takes input': 2000, 'first dots': 300, '1,000 failovers': 2000 };
+const frameMetric = 'a frame of the page, against fixed work';
 const marks = {
   'first paint': 'first-paint',
   'first screen': 'first-contentful-paint', // its text, picture and link are all in index.html
@@ -40,25 +45,36 @@ const browser = await launch();
 const site = await serve(resolve(positionals[0]), 0);
 const runs = [];
 for (let run = 0; run < Number(options.runs); run += 1) runs.push({ ...await visit(), ...await experiment() });
+const frame = await frames();
 await browser.close();
 site.closeAllConnections();
 site.close();
 
 const result = {};
-for (const name of Object.keys(runs[0])) {
-  const all = runs.map((run) => run[name]).sort((a, b) => a - b);
-  result[name] = Math.round(all[Math.floor(all.length / 2)]);
-}
+for (const name of Object.keys(runs[0])) result[name] = Math.round(median(runs.map((run) => run[name])));
+const recorded = readFileSync(new URL('../bench/recorded.h', import.meta.url), 'utf8');
+const numberAfter = (text) => parseFloat(recorded.split(text)[1]);
+const floor = numberAfter(`{"${frameMetric}",`) / numberAfter('kNoise =');
+const regressed = !(frame.ratio >= floor); // also if recorded.h lacks the value
+if (regressed) process.exitCode = 1;
 const missed = Object.entries(goals).filter(([name, ms]) => result[name] > ms);
 if (options.json) {
-  console.log(JSON.stringify({ ...result, runs: runs.length, goals_missed: missed.map(([name]) => name) }));
+  console.log(JSON.stringify({
+    ...result, runs: runs.length, goals_missed: missed.map(([name]) => name), frame: { ...frame, floor, regressed },
+  }));
 } else {
   for (const [name, value] of Object.entries(result)) {
     const unit = name.startsWith('bytes') ? 'B ' : 'ms';
     const goal = goals[name] ? `   goal: ${goals[name]} ${unit}${value > goals[name] ? ', missed' : ''}` : '';
     console.log(`${name.padEnd(28)}${String(value).padStart(8)} ${unit}${goal}`);
   }
+  console.log(`${frameMetric}: ${frame.ms.toFixed(2)} ms, ratio ${frame.ratio.toPrecision(3)}, ` +
+    `floor ${floor.toPrecision(3)}, ${regressed ? 'REGRESSION' : 'ok'}`);
   console.log(`load of the machine: ${loadavg()[0].toFixed(1)} on ${cpus().length} processors`);
+}
+
+function median(values) {
+  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 }
 
 // A new window loads pages of the browser's own, which take most of a core for a second. They are no part of a visit.
@@ -119,4 +135,60 @@ async function experiment() {
     .map((name) => performance.getEntriesByName(`raftarium:${name}`)[0].startTime));
   await context.close();
   return { 'first dots': first - asked, '1,000 failovers': all - asked };
+}
+
+// Runs in the page. Takes over its clock, so that every machine draws the same frames, and returns the two kinds of
+// work. The fixed work is that of tests/bench/viz.cpp; changing it outdates the recorded ratio.
+function takeOverFrames() {
+  let due = [];
+  let now = performance.now();
+  let state = 1;
+  window.requestAnimationFrame = (draw) => due.push(draw);
+  return {
+    frame() {
+      now += 1000 / 60;
+      const requested = due;
+      if (requested.length === 0) throw new Error('the page has stopped drawing');
+      due = [];
+      for (const draw of requested) draw(now);
+    },
+    fixed() {
+      const sums = new Map();
+      const numbers = Array.from({ length: 1500 }, () => (state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0));
+      for (const number of numbers) {
+        const key = String(number >>> 24);
+        sums.set(key, (sums.get(key) ?? 0) + Math.sqrt(number));
+      }
+      return [sums, numbers.sort((a, b) => a - b)];
+    },
+  };
+}
+
+// Returns the median time of a frame, and the median ratio of the fixed work's time to it.
+async function frames() {
+  const [warmUpRounds, rounds, calls] = [6, 9, 100];
+  const { context } = await watchedContext(browser, site.url);
+  const lab = await new Lab(await context.newPage(), site.url).open('?scenario=nemesis&t=2s&paused');
+  await lab.settled();
+  const devtools = await context.newCDPSession(lab.page);
+  await devtools.send('Performance.enable');
+  const threadMs = async () =>
+    1000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime').value;
+  const work = await lab.page.evaluateHandle(takeOverFrames);
+  await lab.press('Space');
+  const timeOf = async (kind) => {
+    const before = await threadMs();
+    await work.evaluate((all, wanted) => {
+      for (let call = 0; call < wanted.calls; call += 1) all[wanted.kind]();
+    }, { kind, calls });
+    return (await threadMs() - before) / calls;
+  };
+  const times = [];
+  for (let round = 0; round < warmUpRounds + rounds; round += 1) {
+    times.push({ ours: await timeOf('frame'), fixed: await timeOf('fixed') });
+  }
+  if (!(await lab.view()).playing) throw new Error('the scenario has ended during the measurement');
+  await context.close();
+  const warm = times.slice(warmUpRounds);
+  return { ms: median(warm.map(({ ours }) => ours)), ratio: median(warm.map(({ ours, fixed }) => fixed / ours)) };
 }
