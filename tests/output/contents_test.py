@@ -243,6 +243,7 @@ def test_an_assignment_can_begin_with_reading(call):
 
 def test_share_warns_of_what_would_fail(call):
     for link, said in [("?set=elections+nonsense", '"nonsense"'), ("?answer=figure8", 'did you mean "figure-8"'),
+                       ("?answer=invent-better-log&moves=crash.S9", "got Crash S9"),
                        ("?answer=figure-8&step=9", "step: expected"), ("?lesson=electoins", '"elections"')]:
         call(["share", link], 0, "warning: ", said)
     for link in "?course", "?gallery", "?answer=figure-8&without", "?set=elections+split_vote":

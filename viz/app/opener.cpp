@@ -8,6 +8,7 @@
 #include "base/encoding.h"
 #include "base/text.h"
 #include "classroom/content_runs.h"
+#include "classroom/event_budget.h"
 #include "classroom/former.h"
 #include "classroom/library.h"
 #include "json/given_text.h"
@@ -319,7 +320,8 @@ base::Status Opener::open_document(const classroom::Content& content) {
   session->lesson = {};
   session->exercise = session->brings = "";
   const lab::Answer* origin = classroom::find_answer(session->name).answer;
-  if (base::Status opened = continue_session(std::move(*session), {}); !opened) return opened;
+  if (base::Status opened = continue_session(std::move(*session), {}, !content.link.empty()); !opened)
+    return opened;
   // A file has no query to name the answer from which its run came, but that run is named after the answer.
   if (content.link.empty() && origin != nullptr && origin->run) {
     bench_.selection().stage.rows = origin->run->has_rows;
@@ -457,13 +459,19 @@ base::Status Opener::continue_activity(const lab::KeptSession& session, bool can
   return {};
 }
 
-base::Status Opener::continue_session(lab::KeptSession session, const SessionStore::Place& place) {
+base::Status Opener::continue_session(lab::KeptSession session, const SessionStore::Place& place,
+                                      bool is_linked) {
   auto notes = notes_in(session);
   if (!notes) return notes.error();
   const std::optional<View> view = session.view.empty() ? View::Watch : view_named(session.view);
   if (!view)
     return base::Error{"view: expected watch, compare, measure or logs, got \"" +
                        base::printable(session.view) + '"'};
+  lab::Scenario played = session.scenario;
+  played.cluster.hides_mistakes = !session.exercise.empty();
+  lab::Timeline timeline(std::move(played));
+  if (!timeline.restore(session.branches, is_linked ? classroom::EventBudget::kMaxEvents : raft::kNoLimit))
+    return base::Error{"link: " + classroom::EventBudget().refusal() + "; ask for a file instead"};
   const bool can_return = sessions_.leave();
   if (!session.brings.empty()) bench_.notices().report(catalog_.import_link(session.brings));
   const bool in_lesson = !session.lesson.name.empty() &&
@@ -471,9 +479,6 @@ base::Status Opener::continue_session(lab::KeptSession session, const SessionSto
   const bool in_exercise =
       !session.exercise.empty() && tasks_.reopen_exercise(session.exercise, session.scenario);
   if (!in_lesson && !in_exercise) bench_.load(session.name, session.scenario);
-  session.scenario.cluster.hides_mistakes = !session.exercise.empty();
-  lab::Timeline timeline(std::move(session.scenario));
-  timeline.restore(session.branches);
   std::string difference;
   if (timeline.digest() != session.branches.digest) {
     difference = lab::with_corrections(

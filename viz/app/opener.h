@@ -67,7 +67,8 @@ class Opener {
   // Continues the stored session with this number, or the newest one if it is 0. Returns false if there is none.
   bool resume(std::size_t number);
   // Opens a session of this device. With an empty place, it is stored as a new one.
-  base::Status continue_session(lab::KeptSession session, const SessionStore::Place& place);
+  base::Status continue_session(lab::KeptSession session, const SessionStore::Place& place,
+                                bool is_linked = false);
   // Applies the part of a link's query that describes the view (link_view.h), the settings and the comparison. The user
   // is told what is wrong with it.
   void look_as(const std::string& query);

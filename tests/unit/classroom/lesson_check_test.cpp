@@ -7,6 +7,18 @@
 using namespace raftarium;  // NOLINT(google-build-using-namespace)
 
 TEST_SUITE("a lesson is checked") {
+  TEST_CASE("a step ends with the budget, however little virtual time has passed") {
+    lab::Timeline timeline(
+        lab::parse_scenario("busy", R"({"raftarium": 8, "title": "Busy", "duration": "60s",
+        "cluster": {"members": 15, "tick": "1ms"}})")
+            .value());
+    lab::LessonStep step;
+    step.goal = lab::Predicate::parse("leaders == 3").value();
+    classroom::EventBudget budget(10'000);
+    EXPECT_FALSE(classroom::run_step(timeline, step, budget).reached);
+    EXPECT((budget.is_spent() && timeline.world().steps() < 10'000));
+  }
+
   TEST_CASE("a step that fails is reported once, with its reason") {
     const auto lesson = lab::parse_lesson("mine.md",
                                           "# Mine\n\n## Too early\n\nIt fails.\n\n```raftarium\n"

@@ -564,6 +564,22 @@ TEST_SUITE("document") {
     EXPECT_FALSE(user.screen.app().open_link("#d=" + lab::fold(to_json(session)).value()).ok());
   }
 
+  TEST_CASE(
+      "a link within the limit of time is refused if it has too many events, and the user's work stays") {
+    Laboratory user("?scenario=split_brain&paused");
+    lab::KeptSession session = user.screen.app().session();
+    session.scenario = lab::parse_scenario("busy", R"({"raftarium": 8, "title": "Busy", "duration": "600s",
+        "cluster": {"members": 15, "tick": "1ms"}})")
+                           .value();
+    session.branches.all.front().end_us = session.scenario.duration_us;
+    const base::Status opened = user.screen.app().open_link(with_document("", session).value());
+    REQUIRE_FALSE(opened.ok());
+    EXPECT(opened.error().message ==
+           "link: expected at most 2,000,000 events in all; ask for a file instead");
+    user.screen.draw(2);
+    EXPECT(user.screen.view("scenario") == "split_brain");
+  }
+
   TEST_CASE("More has at most ten items, and the gallery finds experiments and a new cluster") {
     for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
       Laboratory user("?scenario=split_brain&paused", size);

@@ -50,6 +50,7 @@ struct Timeline::Impl {
       prepare_history();
     }
     run.step(b.journal);
+    ++steps_taken;
     note();
   }
 
@@ -248,11 +249,14 @@ struct Timeline::Impl {
     return shared;
   }
 
-  // Creates a child of the current branch that begins with the action `first`.
-  void fork_again(const JournalItem& first) {
+  // Creates a child of the current branch that begins with the action `first`. Gives up after `most_steps`.
+  bool fork_again(const JournalItem& first, std::uint64_t most_steps) {
     load([&](const sim::World& w) { return w.steps() <= first.step && w.now_us() <= first.time_us; });
-    while (world().steps() < first.step && has_step_by(first.time_us)) advance_one();
+    for (; world().steps() < first.step && has_step_by(first.time_us); advance_one()) {
+      if (most_steps-- == 0) return false;
+    }
     fork(first, world().moments());
+    return true;
   }
 
   std::shared_ptr<BranchTree> tree;
@@ -260,6 +264,7 @@ struct Timeline::Impl {
   BranchId branch = 0;
   Run run;
   std::uint64_t edition = here().edition;  // of the scenario in `run`
+  std::uint64_t steps_taken = 0;           // on any branch, also again
   bool has_arrived = false;                // at a time, since the last step
   HistoryWriter writer;
   std::optional<std::pair<BranchId, std::uint64_t>> written_to;  // branch and event that `writer` saw last
@@ -468,7 +473,7 @@ void Timeline::seek_last_act() {
 }
 
 void Timeline::branch_off(const Journal& acts) {
-  impl_->fork_again(acts.front());
+  impl_->fork_again(acts.front(), raft::kNoLimit);
   // As if done by hand, because the numbers of actions refer to the scenario.
   for (const JournalItem& item : acts)
     impl_->here().journal.push_back({item.step, item.time_us, item.command});
@@ -528,33 +533,39 @@ KeptBranches Timeline::kept() const {
   return kept;
 }
 
-void Timeline::restore(const KeptBranches& kept) {
+bool Timeline::restore(const KeptBranches& kept, std::uint64_t most_steps) {
   Impl& i = *impl_;
+  const auto steps_left = [&] { return most_steps - std::min(most_steps, i.steps_taken); };
   for (std::size_t number = 0; number < kept.all.size(); ++number) {
     const KeptBranches::Branch& branch = kept.all[number];
     if (number > 0) {
       i.branch = static_cast<BranchId>(branch.parent);
       if (branch.scenario) {
         i.begin_revision(*branch.scenario, i.branch);
-      } else {
-        i.fork_again(branch.acts.front());
+      } else if (!i.fork_again(branch.acts.front(), steps_left())) {
+        return false;
       }
     }
     i.here().view.name = branch.name;
     Journal& journal = i.here().journal;
     journal.insert(journal.end(), branch.acts.begin(), branch.acts.end());
     i.load([](const sim::World&) { return true; });
-    while (event_count() < branch.end_event && i.has_step_by(branch.end_us)) i.advance_one();
-    if (now_us() < branch.end_us) seek_place(branch.end_us, sim::Place{});
+    while (event_count() < branch.end_event && i.has_step_by(branch.end_us)) {
+      if (steps_left() == 0) return false;
+      i.advance_one();
+    }
+    if (now_us() < branch.end_us && !seek_place(branch.end_us, sim::Place{}, steps_left())) return false;
   }
   i.branch = static_cast<BranchId>(kept.at);
-  i.load([](const sim::World&) { return false; });
-  i.seek_event(std::min(kept.event, i.here().view.end_event));
-  if (now_us() < kept.time_us) seek_place(kept.time_us, sim::Place{});
+  const std::uint64_t event = std::min(kept.event, i.here().view.end_event);
+  i.load([&](const sim::World& w) { return w.moments() < event; });
+  i.seek_event(event);
+  if (now_us() < kept.time_us && !seek_place(kept.time_us, sim::Place{}, steps_left())) return false;
   // Finish the instant, unless the position was before one of its events.
   Run rest = i.run;
   rest.run_until(now_us(), journal());
   if (rest.world().moments() == event_count()) i.run_until(now_us());
+  return true;
 }
 
 void Timeline::rename_branch(BranchId branch, const std::string& name) {

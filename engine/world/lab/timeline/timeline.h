@@ -181,9 +181,10 @@ class Timeline {
   Scenario recording(bool trail) const;
 
   // kept() returns all branches to be stored. restore() plays them again on an unused timeline of the same scenario.
-  // digest() tells whether the result is the same.
+  // digest() tells whether the result is the same. It gives up after `most_steps`, and then returns false and leaves a
+  // timeline that is good for nothing.
   KeptBranches kept() const;
-  void restore(const KeptBranches& kept);
+  bool restore(const KeptBranches& kept, std::uint64_t most_steps = raft::kNoLimit);
 
   // Names are for people and have no other effect. Unknown branches are ignored.
   void rename_branch(BranchId branch, const std::string& name);
