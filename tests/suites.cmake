@@ -15,8 +15,8 @@ set(portable_suites style unit transcripts scenarios visit)
 # then the longest, so that none of them runs alone at the end.
 set(start_order
   build/page build/asan build/ ^cluster/ ^desktop/ ^incidents/ ^check/ ^launcher/ ^kill/
-  ^tidy ^consumer/ /viz$ "^web/(exercise|history|page|input|touch)_" ^fuzz/ /story$ /classroom$ ^lint/ ^windows/
-  ^web/ /hunt$ ^asan ^wasm/ ^golden/ ^style/)
+  ^tidy ^consumer/ /viz$ "^web/(exercise|history|page|input|touch)_" ^fuzz/ /story$ /classroom$ /anything$
+  ^lint/ ^windows/ ^web/ /hunt$ ^asan ^wasm/ ^golden/ ^style/)
 
 include(RaftariumSuites)
 

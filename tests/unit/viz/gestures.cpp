@@ -41,7 +41,7 @@ bool come_to_rest(BrowserTab& tab) {
   return false;
 }
 
-// An answer or a lesson begins its step again, so its runs and their comparison are no part of this. An exercise keeps the work.
+// An answer or a lesson begins its step again, so its runs and their comparison are no part of this.
 Snapshot snapshot_of(App& app) {
   if (!shows_document(app)) return {{"open", "nothing"}};
   const View view = app.is_led() && app.view() == View::Compare ? View::Watch : app.view();

@@ -1,6 +1,6 @@
 #pragma once
-// Gestures: what a user does in a tab, as text that a person can read and a later run can repeat. A gesture whose target
-// is not on the screen does nothing, so any part of a list of gestures can be played.
+// Gestures: what a user does in a tab, as text that a person can read and a later run can repeat. A gesture whose
+// target is not on the screen does nothing, so any part of a list of gestures can be played.
 //
 //   size 390x664          prefer reduced-motion screen-reader      load ?answer=paxos    edit -t&step=3
 //   drop PATH             logs PATH        open saved              open shared           back     forward

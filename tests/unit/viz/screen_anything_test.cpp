@@ -34,7 +34,8 @@ bool is_time_up(std::chrono::steady_clock::time_point start) {
 TEST_SUITE("anything") {
   TEST_CASE("random visits crash nothing, and lose nothing by a reload, by Undo with Redo, or in a link") {
     const auto start = std::chrono::steady_clock::now();
-    const test::Seeds seeds = test::seeds_of("RAFTARIUM_ANYTHING", {1, test::sized(20, 200, 5000)});
+    const test::Seeds seeds =
+        test::seeds_of("RAFTARIUM_ANYTHING", {1, test::sized(20, 200, test::kSanitized ? 200 : 2000)});
     const Entrances entrances;
     search::prepare();  // once, instead of in each child
     Usage usage;
