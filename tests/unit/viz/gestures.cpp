@@ -47,7 +47,9 @@ Snapshot snapshot_of(App& app) {
   const View view = app.is_led() && app.view() == View::Compare ? View::Watch : app.view();
   Snapshot now{{"view", view_info(view).name}, {"task", app.is_led() ? app.link_to_task(true) : ""}};
   lab::KeptSession session = app.session();
-  session.scenario.recording.reset();  // a link adds it
+  // A link contains a recording, which has a digest in place of expectations.
+  session.scenario.recording.reset();
+  session.scenario.expectations.clear();
   if (app.is_led() && session.exercise.empty()) return now;
   now["scenario"] = lab::to_json(session.scenario, false);
   for (const lab::KeptBranches::Branch& branch : session.branches.all) {
