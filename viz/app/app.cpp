@@ -103,7 +103,7 @@ float App::fit(Vec2 size, Vec2 pixels) {
   const float calm = std::max(1.0F, std::floor(4 * std::min(size.y / 760, size.x / 1280)) / 4);
   const Guidance& guide = bench_.selection().guide;
   const bool is_calm = guide.is_calm() || guide.is_lesson() || chrome_.shows_exercise();
-  const float scale = bench_.selection().presenting ? large : is_calm ? calm : 1;
+  const float scale = scale_to_fit(size) * (bench_.selection().presenting ? large : is_calm ? calm : 1);
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = im(size * (1 / scale));
   io.DisplayFramebufferScale = {pixels.x / io.DisplaySize.x, pixels.y / io.DisplaySize.y};

@@ -82,7 +82,7 @@ class Window {
   GLFWwindow* handle_;
   bool follows_monitor_;
   double scale_;
-  double enlarged_ = 1;  // by the presentation mode
+  double enlarged_ = 1;  // by App::fit()
   App* app_ = nullptr;   // during run()
   Hooks hooks_;
   std::vector<std::function<bool()>> jobs_;

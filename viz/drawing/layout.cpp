@@ -9,10 +9,14 @@ namespace raftarium::viz {
 namespace {
 
 constexpr float kLeastTransport = 320;
+constexpr float kMinWideHeight = 400;
+constexpr float kMinLandscapeHeight = 300;
+constexpr float kMinPortraitHeight = 480;
 constexpr float kSettingsBar = 44;
 constexpr float kHallSettingsBar = 32;
 constexpr float kNarrowSettingsBar = kTouchTarget + 6;
-constexpr float kLeastStage = 260;  // px of height, under an enlarged dock
+constexpr float kLeastStage = 260;         // px of height, under an enlarged dock
+constexpr float kLeastReducedStage = 170;  // the same on a low phone
 
 constexpr float kStepBar = 56;
 constexpr float kStepButtons = 344;  // px of width in the step bar
@@ -114,7 +118,7 @@ void place_time(Layout& out, Rect& rest, float height, const Sight& sight) {
 
 Layout wide(Vec2 window, bool dock_high, float card, const Sight& sight) {
   Layout out;
-  window.y = std::max(window.y, 400.0F);
+  window.y = std::max(window.y, kMinWideHeight);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(48);
   if (sight.step_bar) place_player(out, rest, window, card, sight);
@@ -135,7 +139,7 @@ Layout wide(Vec2 window, bool dock_high, float card, const Sight& sight) {
 // Presentation mode. The stage has all the room that the presenter has not given to a panel or to a card.
 Layout hall(Vec2 window, bool dock_high, float card, const Sight& sight) {
   Layout out;
-  window.y = std::max(window.y, 400.0F);
+  window.y = std::max(window.y, kMinWideHeight);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(kHallTopBar);
   if (sight.settings) out.settings = rest.cut_top(kHallSettingsBar);
@@ -161,7 +165,7 @@ Layout lying(Vec2 window, float card, const Sight& sight) {
   constexpr float kRow = 52;
   Layout out;
   out.narrow = true;
-  window.y = std::max(window.y, 300.0F);
+  window.y = std::max(window.y, kMinLandscapeHeight);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(kRow);
   const float transport = sight.still ? 0 : kRow;
@@ -230,7 +234,7 @@ void place_card(Layout& out, Rect& rest, float card, const Sight& sight) {
 Layout stage_in_tab(Vec2 window, const Sight& sight) {
   Layout out;
   out.narrow = true;
-  Rect rest{0, 0, std::max(window.x, kLeastTransport), std::max(window.y, 300.0F)};
+  Rect rest{0, 0, std::max(window.x, kLeastTransport), std::max(window.y, kMinLandscapeHeight)};
   out.top_bar = rest.cut_top(56);
   Rect tabbed = lies(window) ? rest.cut_right(side_width(window)) : Rect();
   out.transport = rest.cut_top(kTransport);
@@ -247,7 +251,7 @@ Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
   Layout out;
   out.narrow = true;
   window.x = std::max(window.x, kLeastTransport);
-  window.y = std::max(window.y, 480.0F);
+  window.y = std::max(window.y, kMinPortraitHeight);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(56);
   // In a low window, a card needs the room.
@@ -263,7 +267,9 @@ Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
         std::max(window.y * (sight.logs > 0 ? 0.53F : 0.42F) - given, shared - kMostNarrowDock);
     const float stage =
         !sight.dock_open ? shared : std::max(200.0F, std::min(usual, shared - least_logs(sight)));
-    out.stage = rest.cut_top(dock_high ? std::min(stage, kLeastStage - given) : stage);
+    // On a low phone the stage gives more, or an enlarged dock would show only a few lines.
+    const float reduced = std::clamp(shared - kMostNarrowDock, kLeastReducedStage, kLeastStage - given);
+    out.stage = rest.cut_top(dock_high ? std::min(stage, reduced) : stage);
     out.transport = rest.cut_top(kTransport);
     out.timeline = rest.cut_top(kLowTimeline);
   }
@@ -275,7 +281,7 @@ Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
 // Places the two bars, and returns the rest of the window.
 Rect place_bars(Layout& out, Vec2 window, const Sight& sight) {
   out.narrow = window.x < kNarrowBelow;
-  Rect rest{0, 0, std::max(window.x, kLeastTransport), std::max(window.y, 300.0F)};
+  Rect rest{0, 0, std::max(window.x, kLeastTransport), std::max(window.y, kMinLandscapeHeight)};
   out.top_bar = rest.cut_top(out.narrow ? 56 : 48);
   if (sight.settings) out.settings = rest.cut_top(out.narrow ? kNarrowSettingsBar : kSettingsBar);
   return rest;
@@ -323,6 +329,16 @@ Layout answering(Vec2 window, bool reads, const Sight& sight) {
   return out;
 }
 
+// On a phone in portrait, with its buttons. `room`: px of height for the card and the stage. A low phone lends the
+// options' room to the stage during steps and the reader's turn, when the servers have to be read and tapped.
+float round_card_height(float room, const Sight& sight) {
+  constexpr float kMinStage = 200;
+  constexpr float kStageOfStep = 398;
+  const float usual = std::min(std::floor(std::clamp(room * 0.55F, 300.0F, 390.0F)), room - kMinStage);
+  return sight.round_part == Sight::RoundPart::Step ? std::min(usual, std::max(260.0F, room - kStageOfStep))
+                                                    : usual;
+}
+
 // A round of Invent Raft. Its card has room for the options from the start, so that the stage keeps its size. A phone
 // shows the protocol on demand (`reads`).
 Layout inventing(Vec2 window, bool reads, const Sight& sight) {
@@ -331,8 +347,9 @@ Layout inventing(Vec2 window, bool reads, const Sight& sight) {
   if (!out.narrow && sight.answer)
     out.answer = rest.cut_right(std::floor(std::clamp(window.x * 0.28F, 320.0F, 480.0F)));
   out.card = lies(window) ? rest.cut_right(std::floor(window.x * 0.52F))
-             : out.narrow ? rest.cut_bottom(std::floor(std::clamp(rest.h * 0.55F, 300.0F, 390.0F)))
-                          : rest.cut_bottom(std::floor(std::clamp(window.y * 0.335F, 268.0F, 340.0F)));
+             : out.narrow ? rest.cut_bottom(round_card_height(std::max(rest.h, 400.0F), sight))
+                          : rest.cut_bottom(std::floor(
+                                std::min(std::clamp(window.y * 0.335F, 268.0F, 340.0F), rest.h * 0.55F)));
   out.step_bar = out.card.cut_bottom(kStepBar);
   if (sight.dock) out.dock = rest.cut_bottom(std::floor(rest.h * 0.36F));
   out.stage = rest;
@@ -349,7 +366,7 @@ Layout asking_class(Vec2 window, const Sight& sight) {
   using Part = Sight::RoundPart;
   constexpr float kBar = 48;
   Layout out;
-  Rect rest{0, 0, window.x, std::max(window.y, 400.0F)};
+  Rect rest{0, 0, window.x, std::max(window.y, kMinWideHeight)};
   out.top_bar = rest.cut_top(kHallTopBar);
   const bool is_round = sight.player == Sight::Player::Round;
   if (!is_round) out.answer = rest.cut_top(54);
@@ -388,6 +405,19 @@ Layout working(Vec2 window, bool dock_high, Sight sight) {
 
 bool lies(Vec2 window) {
   return window.x < kNarrowBelow && window.x >= kLeastTransport * 2 && window.x > window.y;
+}
+
+float scale_to_fit(Vec2 window) {
+  constexpr int kSteps = 32;
+  for (int steps = kSteps; steps > kSteps / 2; --steps) {
+    const float scale = static_cast<float>(steps) / kSteps;
+    const Vec2 size = window * (1 / scale);
+    const float min_height = size.x >= kNarrowBelow ? kMinWideHeight
+                             : lies(size)           ? kMinLandscapeHeight
+                                                    : kMinPortraitHeight;
+    if (size.x >= kLeastTransport && size.y >= min_height) return scale;
+  }
+  return 0.5F;
 }
 
 float card_width(Vec2 window, const Sight& sight) {

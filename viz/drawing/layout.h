@@ -50,7 +50,7 @@ struct Sight {
     RunAndControl,
     Round
   } player = Player::None;  // what an answer has
-  // What a round needs room for in presentation mode.
+  // What a round needs room for, in presentation mode and on a low phone.
   enum class RoundPart : unsigned char { Step, Opening, Options, NewRules } round_part = RoundPart::Step;
 
   static constexpr Sight nothing() { return {false, false, false, false, false}; }
@@ -80,6 +80,9 @@ struct Layout {
 
 // Whether this is a phone in landscape, which gets two columns because it is so low.
 bool lies(Vec2 window);
+
+// The largest scale, from 0.5 to 1, at which a layout fits into this window. 1 unless the window is tiny or zoomed.
+float scale_to_fit(Vec2 window);
 
 // The height of the caption for a stage that has this area, including the caption. 0 if it is too low for one.
 float caption_height(const Rect& area);

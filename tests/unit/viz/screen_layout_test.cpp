@@ -141,7 +141,7 @@ TEST_SUITE("layout") {
   }
 
   TEST_CASE("a violation takes the panel until something else is opened, or time goes back") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       CAPTURE(size.x);
       Screen screen(size);
       open_paused(screen, "lying_sync", 100'000);
@@ -185,9 +185,39 @@ TEST_SUITE("layout") {
       screen.click("tab.logs");
       EXPECT(stage_share(screen) >= (servers <= 5 ? 0.45F : 0.33F));
       expect_all_rows(screen, servers);
-      screen.resize({390, 844});
+      screen.resize({390, 664});
       expect_all_rows(screen, servers);
     }
+  }
+
+  TEST_CASE("a short window shows a turn's servers and a card's buttons") {
+    for (const Vec2 size : {Vec2{600, 390}, {620, 400}, {500, 480}, {480, 300}, {640, 260}, {960, 350}}) {
+      CAPTURE(size.x);
+      Screen screen(size);
+      const auto open = [&](const char* link) {
+        REQUIRE(screen.app().open_link(link).ok());
+        screen.app().fit(size, size);
+        screen.draw(3);
+      };
+      const auto is_whole = [&](const char* name, float height) {
+        return screen.has(name) && screen.region(name).h >= height &&
+               screen.region(name).bottom() <= ImGui::GetIO().DisplaySize.y;
+      };
+      open("?answer=invent-commit&moves=");
+      EXPECT(screen.region("stage").h >= (size.x < 900 ? 200 : 150));
+      for (const char* name : {"member.1", "member.2", "member.3", "card.hint"})
+        EXPECT_MESSAGE(is_whole(name, 1), std::string(name));
+      open("?exercise=split_vote");
+      EXPECT(is_whole("card.next", 30));
+    }
+  }
+
+  TEST_CASE("on a phone, the servers of a turn have their roles") {
+    Screen screen({390, 664});
+    REQUIRE(screen.app().open_link("?answer=invent-commit&moves=").ok());
+    screen.draw(3);
+    EXPECT(screen.region("stage").h > screen.region("panel.card").h + 100);
+    EXPECT(screen.words_in("stage").find("follower") != std::string::npos);
   }
 
   TEST_CASE("in presentation mode the stage has 65 % of the screen, with the logs and a caption") {
@@ -365,7 +395,7 @@ TEST_SUITE("layout") {
   }
 
   TEST_CASE("every top bar leads to the course, and to an open assignment") {
-    for (const Vec2 size : {Vec2{1280, 800}, {900, 600}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {900, 600}, {390, 664}}) {
       for (const std::string address :
            {"?scenario=split_brain", "?scenario=split_brain&view=logs", "?answer=term",
             "?lesson=first_steps", "?lesson=split_brain", "?exercise=split_vote",
