@@ -125,6 +125,21 @@ test('three exercises are solved and submitted by roles and names', async ({ ope
   assert.equal(handIn.exercises.length, 3);
 });
 
+test('after a move, the focus waits at the next one, which is announced', async ({ open }) => {
+  const lab = await open('?answer=invent-commit&moves=', { ...small, reducedMotion: 'reduce' });
+  const { button, card, passesAxe, press } = listener(lab.page);
+  const isThere = (locator) => locator.waitFor({ state: 'attached' });
+  await isThere(card.getByRole('heading', { name: 'Your turn' }));
+  await isThere(card.getByRole('button', { name: 'Choose move 1 of 3', expanded: false }));
+  await press('Choose move 1 of 3');
+  await isThere(card.getByRole('button', { name: 'Choose move 1 of 3', expanded: true }));
+  assert.equal(await button('Choose move').getAttribute('aria-current'), null);
+  await passesAxe();
+  await press(/^Write/);
+  await isThere(button('Choose move 2 of 3').and(lab.page.locator(':focus')));
+  await lab.told('Move 2 of 3 is next.');
+});
+
 test('the elements come before the canvas, and both have the same focus', async ({ open }) => {
   const lab = await open('?lesson=elections', { ...small, forcedColors: 'active' });
   const { page } = lab;

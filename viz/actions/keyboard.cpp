@@ -383,7 +383,8 @@ void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands
       selection.guide.enter == Guidance::Enter::Choices)
     return ui.focus_on("card.choice.0");
   if (selection.guide.is_answer() &&
-      (ui.focus().empty() || ui.focus() == "card.next" || ui.focus().starts_with("answer."))) {
+      (ui.focus().empty() || ui.focus() == "card.next" || ui.focus().starts_with("card.choice.") ||
+       ui.focus().starts_with("answer."))) {
     if (step_keys(selection, commands)) return;
   }
   if (pressed(ImGuiKey_Escape)) {

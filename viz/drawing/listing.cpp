@@ -16,7 +16,7 @@ Listed& Listing::add(Listed::Role role, Area area, std::string_view id, const Re
   one.place = place;
   one.role = role;
   one.area = area;
-  one.stop = one.disabled = one.on = one.is_switch = one.current = one.named = false;
+  one.stop = one.disabled = one.on = one.is_switch = one.expands = one.current = one.named = false;
   return one;
 }
 
@@ -46,7 +46,7 @@ std::string Listing::json(std::string_view focus) const {
     json.value(static_cast<int>(one.role)).value(static_cast<int>(one.area));
     json.value(std::string_view(one.name)).value(std::string_view(one.more));
     json.value((one.stop ? 1 : 0) + (one.disabled ? 2 : 0) + (one.on ? 4 : 0) + (focused ? 8 : 0) +
-               (one.is_switch ? 16 : 0));
+               (one.is_switch ? 16 : 0) + (one.expands ? 32 : 0));
     json.close(']');
   }
   return json.close(']').text();

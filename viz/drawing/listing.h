@@ -40,8 +40,9 @@ struct Listed {
   Area area = Area::Stage;
   bool stop = false;  // of the Tab key
   bool disabled = false;
-  bool on = false;  // chosen, or switched on
+  bool on = false;  // chosen, switched on, or expanded
   bool is_switch = false;
+  bool expands = false;  // shows and hides a list
   bool current = false;  // its list has the focus, and the arrow keys are at it
   bool named = false;    // false: texts that are drawn on it make its name
 };
@@ -59,7 +60,7 @@ class Listing {
   const Listed& operator[](std::size_t i) const { return all_[i]; }
   Listed& last() { return all_[size_ - 1]; }  // REQUIRES: not empty.
   // [[id, role, area, name, more, flags], ...] with numbers for role and area. Flags: 1 stop, 2 disabled, 4 on,
-  // 8 has the focus, 16 is a switch.
+  // 8 has the focus, 16 is a switch, 32 expands.
   std::string json(std::string_view focus) const;
 
   // Puts the Tab stops in order. The functions below need it.

@@ -155,9 +155,11 @@ void Ui::end() {
   if (!focus_.empty() && order_.stop(focus_) == nullptr) {
     const Listed* was = last_order_.stop(focus_);
     // After an item of a card, Tab goes to the first stop.
-    left_at_ = was != nullptr && was->area == Area::Card ? "" : last_order_.last_before(focus_, order_);
+    card_lost_focus_ = was != nullptr && was->area == Area::Card;
+    left_at_ = card_lost_focus_ ? "" : last_order_.last_before(focus_, order_);
     focus_.clear();
   }
+  if (list_moved_ != 0) move_in_card();
   if (!awaited_seen_) awaited_.clear();
   std::swap(last_order_, order_);
   read_writing({});
@@ -495,6 +497,19 @@ void Ui::close_popup() {
 void Ui::set_focus(std::string_view name) {
   focus_ = name;
   focus_moved_ = true;
+  card_lost_focus_ = false;
+}
+
+void Ui::inherit_focus(std::string_view name) {
+  if (card_lost_focus_ && focus_.empty() && last_order_.stop(scoped(name)) != nullptr) focus_on(name);
+}
+
+// Up and Down that no list has taken go from one button of a card to the next.
+void Ui::move_in_card() {
+  const Listed* from = order_.stop(focus_);
+  if (from == nullptr || from->area != Area::Card) return;
+  const Listed* to = order_.stop(order_.beside(focus_, list_moved_));
+  if (to->area == Area::Card && to->role == Listed::Role::Button) set_focus(to->id);
 }
 
 void Ui::move_focus(Vec2 way) {

@@ -288,6 +288,9 @@ class Ui {
   void move_focus(Vec2 way);
   // Tab goes to this item first, if no other has the focus. Call it in each picture.
   void set_first_stop(std::string_view name) { first_stop_ = scoped(name); }
+  // If the focused item of a card has disappeared, this item gets the focus as soon as it is drawn. Call it in each
+  // picture.
+  void inherit_focus(std::string_view name);
   // The item may be drawn with this picture or the next.
   void focus_on(std::string_view name) { set_focus(scoped(name)); }
   bool has_focus(std::string_view name) const { return focus_ == scoped(name); }
@@ -296,6 +299,7 @@ class Ui {
   void clear_focus() {
     focus_.clear();
     left_at_.clear();
+    card_lost_focus_ = false;
   }
   const std::string& focus() const { return focus_; }  // with the prefix of its scope
 
@@ -352,6 +356,7 @@ class Ui {
   void add_region(std::string_view name, const Rect& area, Vec2 touch);
   bool counts_click(std::string_view what);
   void set_focus(std::string_view name);
+  void move_in_card();
   // Beside the panel or list that contains `area`, or below `area` if that is the whole window.
   void tooltip_beside(const Rect& area, std::string_view text, std::string_view second);
   bool is_second_click() const;
@@ -383,6 +388,7 @@ class Ui {
   std::string first_stop_;
   bool has_tooltip_ = false;  // in this picture
   bool focus_moved_ = false;
+  bool card_lost_focus_ = false;  // its focused item has disappeared, and nothing has had the focus since
   bool popup_open_ = false;
   std::string popup_name_;
   bool close_popups_ = false;

@@ -43,26 +43,6 @@ constexpr float kCostOfBriefReason = 80;  // more than covering a wall or the li
 constexpr float kCostOfLostRow = 200;
 constexpr float kCostOfLostHarm = 2000;
 
-Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member) {
-  CalloutContext context{stage.frame,
-                         stage.selection.guide,
-                         stage.decision,
-                         stage.options.differing,
-                         stage.is_selected(member),
-                         stage.rows};
-  if (!has_losses_at_indexes(stage, member) && !shown_losses(stage, member).empty())
-    context.loss = loss_in_words(member);
-  if (shows_values(context, member) && !member.store.empty())
-    context.values = newest_values(member.store, stage.ui.medium(stage.font, 0), 9 * stage.font);
-  if (stage.rows) add_log_notes(stage, member, context.log_notes);
-  Passing<Callout> rows = shown_callouts(context, member);
-  // Its disk says that it is syncing.
-  if (has_disk_below(stage, stage.index_of(member.id)) && !context.is_selected &&
-      member.held_replies.empty())
-    std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Sync; });
-  return rows;
-}
-
 bool has_tally(const Callout& row) { return row.tally.voters.any(); }
 
 // Without such a row, nothing on the stage would explain CheckQuorum, a refused pre-vote or a read.
@@ -399,6 +379,26 @@ void draw_in_line_of_words(const Stage& stage, const CalloutPanel& panel) {
 }
 
 }  // namespace
+
+Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member) {
+  CalloutContext context{stage.frame,
+                         stage.selection.guide,
+                         stage.decision,
+                         stage.options.differing,
+                         stage.is_selected(member),
+                         stage.rows};
+  if (!has_losses_at_indexes(stage, member) && !shown_losses(stage, member).empty())
+    context.loss = loss_in_words(member);
+  if (shows_values(context, member) && !member.store.empty())
+    context.values = newest_values(member.store, stage.ui.medium(stage.font, 0), 9 * stage.font);
+  if (stage.rows) add_log_notes(stage, member, context.log_notes);
+  Passing<Callout> rows = shown_callouts(context, member);
+  // Its disk says that it is syncing.
+  if (has_disk_below(stage, stage.index_of(member.id)) && !context.is_selected &&
+      member.held_replies.empty())
+    std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Sync; });
+  return rows;
+}
 
 void lay_out_callouts(Stage& stage) {
   for (std::size_t i = 0; i < stage.at.size() && stage.arrival >= 1; ++i) {

@@ -365,6 +365,7 @@ void hint_of_site(const Stage& stage, const SiteBox& site);
 // pointers.cpp, callouts.cpp, tally.cpp, labels.cpp
 void lay_out_pointers(Stage& stage);
 void draw_pointers(const Stage& stage);
+Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member);
 void lay_out_callouts(Stage& stage);
 bool has_dropped(const Stage& stage, std::size_t member, Callout::Kind kind);  // for lack of room
 void draw_callouts(const Stage& stage);

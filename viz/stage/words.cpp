@@ -109,7 +109,10 @@ void list_stage(const Stage& stage) {
       selection.select(member.id);
   }
   for (const MemberView& member : frame.members) {
-    for (const Callout& row : callouts_of(frame, member, {.short_syncs = !ui.live()}))
+    // An answer leaves out what its reader does not know yet.
+    for (const Callout& row : selection.guide.is_answer()
+                                  ? callouts_on_stage(stage, member)
+                                  : callouts_of(frame, member, {.short_syncs = !ui.live()}))
       ui.read(spoken(frame, member, row));
   }
   for (std::size_t i = 0; i < frame.islands.size() && frame.islands.size() > 1; ++i)

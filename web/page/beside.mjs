@@ -8,7 +8,7 @@ const areas = ['Toolbar', 'Settings', 'Card', 'Cluster', 'Time', 'Selection', 'S
 const tags = ['', 'p', 'h2', 'button', 'input'];
 const [cardArea, popupArea] = [2, 12];
 const order = [cardArea, 3, 5, 4, 1, 0, 6, 7, 8, 9, 10, 11, popupArea];
-const [stop, disabled, on, focused, isSwitch] = [1, 2, 4, 8, 16];
+const [stop, disabled, on, focused, isSwitch, expands] = [1, 2, 4, 8, 16, 32];
 const [focus, press, write] = [0, 1, 2]; // for use() in web/programs/surface.cpp
 
 export class Beside {
@@ -19,6 +19,7 @@ export class Beside {
   #elements = new Map(); // by the program's id; texts by their place
   #told = []; // the card's texts
   #opener = ''; // id of the last element with the focus outside a pop-up
+  #parked; // has the focus only because the element that had it is gone
   #timer = 0;
 
   constructor({ root, canvas, program, screen, teller }) {
@@ -75,7 +76,8 @@ export class Beside {
         'aria-disabled': flags & disabled && 'true',
         role: flags & isSwitch && 'switch',
         'aria-checked': flags & isSwitch && String(Boolean(flags & on)),
-        'aria-current': !(flags & isSwitch) && flags & on && 'true',
+        'aria-expanded': flags & expands && String(Boolean(flags & on)),
+        'aria-current': !(flags & (isSwitch | expands)) && flags & on && 'true',
       });
       if (isInput && element !== document.activeElement) element.value = more;
       if (!isInput && element.textContent !== words) element.textContent = words;
@@ -93,7 +95,14 @@ export class Beside {
     set(this.#canvas, { 'aria-activedescendant': current?.id });
     if (had && !this.#root.contains(document.activeElement)) {
       // The element with the focus is gone: go into the pop-up, back to where it was opened, or to the card's title.
-      (now.get(this.#opener) ?? this.#root.querySelector('[tabindex]'))?.focus();
+      const next = now.get(this.#opener) ?? this.#root.querySelector('[tabindex]');
+      this.#parked = next?.matches('h2') ? next : undefined;
+      next?.focus();
+    }
+    // From there, follow the program: in a round, it focuses the next move when that is due.
+    if (current && document.activeElement === this.#parked) {
+      this.#parked = undefined;
+      current.focus();
     }
     if (children[popupArea].length > 0) return;
     const news = card.filter((words) => !this.#told.includes(words));

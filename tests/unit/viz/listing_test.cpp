@@ -1,5 +1,6 @@
 // The listing: lessons and exercises by roles and names alone, and by the keyboard alone.
 
+#include "asker.h"
 #include "course.h"
 #include "support/seeds.h"
 #include "support/test.h"
@@ -35,7 +36,7 @@ TEST_SUITE("listing") {
     std::size_t at = 0;
     for (const lab::Lesson& lesson : built_in_lessons()) {
       if (at++ % test::kOneIn != 0) continue;
-      Listener student(at % 2 == 0 ? Vec2{390, 844} : Vec2{1280, 800});
+      Listener student(at % 2 == 0 ? Vec2{390, 664} : Vec2{1280, 800});
       REQUIRE(student.app().open_lesson(lesson.name).ok());
       student.draw(3);
       for (const lab::LessonStep& step : lesson.steps) {
@@ -147,7 +148,7 @@ TEST_SUITE("listing") {
   }
 
   TEST_CASE("every Tab stop and every field has a name, in every tab and pop-up") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       Listener screen(size);
       REQUIRE(screen.app().open("split_brain").ok());
       screen.play_until(1'200'000);
@@ -186,6 +187,54 @@ TEST_SUITE("listing") {
     screen.key(ImGuiKey_DownArrow);
     EXPECT(screen.element(ListedRole::Button, "S5:")->current);
     EXPECT_FALSE(screen.element(ListedRole::Button, "S4:")->current);
+  }
+
+  TEST_CASE("a round lists no callout that its stage leaves out") {
+    Asker student("?answer=invent-commit&moves=");
+    student.push("card.show");
+    for (int frames = 0; student.card().turn; ++frames) {
+      REQUIRE(frames < 400);
+      REQUIRE(student.read(Area::Stage).find("changed rule") == std::string::npos);
+      student.draw(1, 0.25);
+    }
+    EXPECT(student.read(Area::Stage).find("S1: ") != std::string::npos);
+  }
+
+  TEST_CASE("a round has a heading, and its card keeps the focus from the opening to the repair") {
+    Asker student("?answer=invent-better-log");
+    const auto enter = [&](const std::string& next_focus) {
+      student.key(ImGuiKey_Enter);
+      for (int frames = 0; frames < 200 && student.view("focus") != next_focus; ++frames)
+        student.draw(1, 0.25);
+      REQUIRE(student.view("focus") == next_focus);
+    };
+    const auto down_to = [&](const std::string& stop) {
+      for (int presses = 0; presses < 5 && student.view("focus") != stop; ++presses)
+        student.key(ImGuiKey_DownArrow);
+      REQUIRE(student.view("focus") == stop);
+    };
+    EXPECT(student.element(ListedRole::Heading, student.card().title) != nullptr);
+    student.key(ImGuiKey_Tab);
+    for (int presses = 0; presses < 9 && !student.card().turn; ++presses) {
+      REQUIRE(student.view("focus") == "card.next");
+      student.key(ImGuiKey_Enter);
+      student.watch_step();
+      student.draw(3);
+    }
+    REQUIRE(student.view("focus") == "card.move");
+    EXPECT(student.read(Area::Card).find("Move 1 of 2 is next.") != std::string::npos);
+    enter("card.move");
+    down_to("card.move.heal.S1");
+    enter("card.move");
+    enter("card.move");
+    down_to("card.move.timeout.S1");
+    enter("card.choice.0");
+    down_to("card.choice.1");
+    student.key(ImGuiKey_UpArrow);
+    enter("card.next");
+    student.key(ImGuiKey_Escape);
+    student.draw(3);
+    EXPECT(student.view("focus").empty());
   }
 
   TEST_CASE("with the keyboard alone, the way on is at most one Tab away in every step") {

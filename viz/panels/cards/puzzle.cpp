@@ -8,7 +8,6 @@ namespace {
 
 struct PuzzleKept {
   std::uint64_t listed = 0;  // id of the card that lists the possible moves
-  bool was_typed = false;    // the last move was made with the keyboard, which also gets the next
 };
 
 // Gives boxes their places from left to right, in as many lines as they need.
@@ -58,10 +57,11 @@ void lay_out_moves(const DockRoom& room, Column& column) {
       outline(ui.list(), box, ink(is_next ? theme.accent : theme.line), box.h / 2);
     }
     if (is_next) {
-      if (std::exchange(ui.kept<PuzzleKept>().was_typed, false)) ui.focus_on("card.move");
+      const Words which = digits(i + 1) + " of " + digits(card.puzzle->par);
+      ui.read("Move " + which + " is next.");
       const Item it = ui.item("card.move", box);
-      ui.call("Choose move " + digits(i + 1) + " of " + digits(card.puzzle->par) + " from a list",
-              listed == card.id);
+      ui.call("Choose move " + which + " from a list", listed == card.id);
+      ui.listed().expands = true;
       if (it.hovered) fill(ui.list(), box, ink(theme.accent, Ui::kPointed), box.h / 2);
       if (it.focused) ui.ring(box);
       if (it.clicked) listed = listed == card.id ? 0 : card.id;
@@ -76,9 +76,8 @@ void lay_out_moves(const DockRoom& room, Column& column) {
   for (const lab::Move& move : possible) {
     const std::string label = move.label(room.frame.names);
     const Words name = "card.move." + Words(lab::to_link({move}));
-    if (!ui.button(flow.next(ui.button_width(label)), {name, label, "", ""})) continue;
-    ui.kept<PuzzleKept>().was_typed = ui.has_focus(name);
-    room.commands.act(command_of(move));
+    if (ui.button(flow.next(ui.button_width(label)), {name, label, "", ""}))
+      room.commands.act(command_of(move));
   }
   flow.end_line();
   if (!was_listed && column.y > room.area.bottom())

@@ -112,6 +112,7 @@ void draw_round_card(const DockRoom& room) {
   column.paragraph(
       ui.semibold(card.puzzle && !ui.narrow() && !is_on_projector(room) ? type::kTitle : title, tone),
       card.title, "card.text");
+  if (ui.reads() && !card.title.empty()) ui.listed().role = Listed::Role::Heading;
   if (!card.finishes) add_finding();
   if (!card.verdict.empty())
     column.paragraph(ui.regular(size, card.puzzle && card.puzzle->has_failed ? theme.warning : theme.text),
@@ -290,9 +291,12 @@ void draw_round(const DockRoom& room, const Layout& layout) {
   };
   room.ui.begin_area(Area::Card);
   room.ui.begin_drawing();
-  room.ui.set_first_stop(room.chrome.card->puzzle            ? "card.move"
-                         : room.chrome.card->choices.empty() ? "card.next"
-                                                             : "card.choice.0");
+  const Card& card = *room.chrome.card;
+  const char* first = card.puzzle            ? (card.puzzle->has_failed ? "card.back" : "card.move")
+                      : card.choices.empty() ? "card.next"
+                                             : "card.choice.0";
+  room.ui.set_first_stop(first);
+  room.ui.inherit_focus(first);
   if (!layout.card.empty()) draw_round_card(room);
   if (!layout.step_bar.empty()) draw_round_buttons(in(layout.step_bar));
   if (!layout.answer.empty()) draw_protocol(in(layout.answer));
