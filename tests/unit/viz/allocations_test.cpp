@@ -22,7 +22,7 @@ TEST_SUITE("allocations") {
   TEST_CASE("drawing the same picture again allocates nothing, for every tab and list" *
             doctest::skip(test::kSanitized)) {
     for (const char* scenario : {"first_election", "split_brain", "fifty_clients"}) {
-      for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+      for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
         CAPTURE(std::string(scenario));
         CAPTURE(size.x);
         Screen screen(size);

@@ -89,7 +89,7 @@ TEST_SUITE("cells") {
 
   TEST_CASE("an overwritten entry is in the column of its index, with its words") {
     for (const std::string arrangement : {"ring", "rows"}) {
-      for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+      for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
         if (arrangement == "rows" && size.x < 400) continue;  // its rows have no room below them
         INFO(arrangement, ", ", size.x, " px");
         CellScreen screen(writes_in_a_minority(1), arrangement, size);

@@ -37,7 +37,7 @@ TEST_SUITE("counted work") {
   TEST_CASE("a wrong answer brings its explanation and a new case, also after a reload") {
     StudentDevice device;
     {
-      Screen screen({390, 844}, device.host());
+      Screen screen({390, 664}, device.host());
       device.open(screen, "?exercise=safe_entries", "ada");
       screen.use(safe_index(0));
       EXPECT(card_has(screen, "1 of 4 right in a row"));
@@ -49,7 +49,7 @@ TEST_SUITE("counted work") {
       screen.draw(2);
       EXPECT(card_has(screen, "0 of 4 right in a row"));
     }
-    Screen screen({390, 844}, device.host());
+    Screen screen({390, 664}, device.host());
     for (std::uint32_t round = 2; round < 6; ++round) {
       device.open(screen, "?exercise=safe_entries");
       screen.use(safe_index(round));

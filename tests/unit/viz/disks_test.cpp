@@ -214,7 +214,7 @@ TEST_SUITE("disks on the stage") {
 
   TEST_CASE(
       "a torn write is drawn and told from the sync to the repair, as a ring and as rows, also on a phone") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       for (const bool rows : {false, true}) {
         CAPTURE(size.x);
         CAPTURE(rows);

@@ -345,9 +345,9 @@ TEST_SUITE("document") {
         users.last - users.first < 36 ? users.first + 1 + 4 / test::kOneIn : users.last;
     std::map<std::string, std::size_t> seen;
     std::map<std::string, std::size_t> in_files;
-    Laboratory other(Vec2{390, 844});
+    Laboratory other(Vec2{390, 664});
     for (std::uint64_t seed = users.first; seed <= users.last; ++seed) {
-      RandomUser user(seed, seed % 5 == 0 ? Vec2{390, 844} : Vec2{1280, 800});
+      RandomUser user(seed, seed % 5 == 0 ? Vec2{390, 664} : Vec2{1280, 800});
       for (int step = 0; step < kSteps; ++step) {
         INFO("seed ", seed, ", step ", step);
         user.step();
@@ -487,7 +487,7 @@ TEST_SUITE("document") {
   }
 
   TEST_CASE("Compare on a phone has both logs, the panels and an exit") {
-    Laboratory user("?scenario=disruptive_returner&v=8&t=3s&paused&compare=pre_vote=true", {390, 844});
+    Laboratory user("?scenario=disruptive_returner&v=8&t=3s&paused&compare=pre_vote=true", {390, 664});
     user.screen.click("tab.logs");
     EXPECT(user.screen.has("log.1.1"));
     EXPECT(user.screen.has("b.log.1.1"));
@@ -543,7 +543,7 @@ TEST_SUITE("document") {
   }
 
   TEST_CASE("the tour ends by showing the four views") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       Laboratory student("?lesson=first_steps", size);
       const char* views = size.x > 900 ? "view.measure" : "views";
       EXPECT_FALSE(student.screen.has(views));
@@ -581,7 +581,7 @@ TEST_SUITE("document") {
   }
 
   TEST_CASE("More has at most ten items, and the gallery finds experiments and a new cluster") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       Laboratory user("?scenario=split_brain&paused", size);
       user.screen.click("more");
       EXPECT(user.screen.app().ui().listing().size() <= 10);

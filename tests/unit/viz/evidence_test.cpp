@@ -55,7 +55,7 @@ void open_at_rest(Screen& screen, const std::string& scenario, std::int64_t time
 TEST_SUITE("evidence") {
   TEST_CASE(
       "the tour explains an entry's number, and shows the overwritten entry without a false warning") {
-    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       CAPTURE(size.x);
       LessonReader student("first_steps", size);
       student.look_at("The write is committed", [&] {
@@ -127,7 +127,7 @@ TEST_SUITE("evidence") {
   }
 
   TEST_CASE("the client and the buttons for servers cover no server of a partition, nor its Heal button") {
-    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 844}, {844, 390}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 664}, {844, 390}}) {
       for (const View view : {View::Watch, View::Measure}) {
         if (view == View::Measure && size.x < kNarrowBelow) continue;  // the chart has no stage beside it
         CAPTURE(size.x);
@@ -148,7 +148,7 @@ TEST_SUITE("evidence") {
   }
 
   TEST_CASE("a notice covers neither the button that heals a partition nor a server") {
-    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 844}, {844, 390}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 664}, {844, 390}}) {
       CAPTURE(size.x);
       Screen screen(size);
       open_at_rest(screen, "split_brain", 2'800'000);
@@ -204,7 +204,7 @@ TEST_SUITE("evidence") {
     for (const bool is_assigned : {false, true}) {
       CAPTURE(is_assigned);
       StudentDevice device;
-      Screen phone({390, 844}, device.host());
+      Screen phone({390, 664}, device.host());
       device.open(phone, is_assigned ? "?set=play_elections" : "?scenario=first_election&v=8");
       REQUIRE(phone.app().open_exercise("play_elections").ok());
       phone.key(ImGuiKey_Escape);

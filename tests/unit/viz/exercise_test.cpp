@@ -117,7 +117,7 @@ TEST_SUITE("exercises on the screen") {
   }
 
   TEST_CASE("on a phone acts on a server can be reached, even beside a long task") {
-    Screen student({390, 844});
+    Screen student({390, 664});
     const auto term = [&] {
       return find_member(student.frame(), raft::NodeId(1))->status.hard_state.term.value();
     };
@@ -506,7 +506,7 @@ TEST_SUITE("exercises on the screen") {
   }
 
   TEST_CASE("on a phone a solved exercise can be left") {
-    for (const Vec2 size : {Vec2{390, 844}, Vec2{844, 390}, Vec2{360, 640}}) {
+    for (const Vec2 size : {Vec2{390, 664}, Vec2{844, 390}, Vec2{360, 640}}) {
       CAPTURE(size.x);
       std::map<std::string, std::string> kept;
       Student ada(kept);
@@ -591,7 +591,7 @@ TEST_SUITE("exercises on the screen") {
 
   TEST_CASE(
       "a set says which id it asks for, and the next student at the computer is asked with one press") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       std::map<std::string, std::string> kept{{"student", "soneill"}};
       Student ben(kept);
       ben.resize(size);

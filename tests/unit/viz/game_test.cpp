@@ -107,7 +107,7 @@ TEST_SUITE("be the server") {
   }
 
   TEST_CASE("a wrong vote is explained and played out, and the end leads to its lesson") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       StudentDevice device;
       GamePlayer ada(device, "play_elections", size);
       const classroom::Turn& trap = ada.go_to_trap();
@@ -139,7 +139,7 @@ TEST_SUITE("be the server") {
 
   TEST_CASE("a mistake without harm says what saved the cluster, and leads to another run and back") {
     StudentDevice device;
-    GamePlayer ada(device, "play_replication", {390, 844});
+    GamePlayer ada(device, "play_replication", {390, 664});
     bool has_erred = false;
     for (const classroom::Turn& turn : ada.own.turns) {
       ada.go_to_turn();

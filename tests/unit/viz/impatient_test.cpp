@@ -17,7 +17,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::array<Vec2, 3> kImpatientSizes = {{{1280, 800}, {390, 844}, {844, 390}}};
+constexpr std::array<Vec2, 3> kImpatientSizes = {{{1280, 800}, {390, 664}, {844, 390}}};
 constexpr double kAtOnceS = 1e-6;
 
 // A step as the lesson itself plays it.

@@ -176,7 +176,7 @@ TEST_CASE("a partition is drawn only if both sides have logs, and a complaint al
 }
 
 TEST_CASE("on a phone the stage can take the place of the text") {
-  Shown shown({390, 844});
+  Shown shown({390, 664});
   EXPECT(shown.has("incident.story.0"));
   EXPECT(!shown.has("stage"));
   shown.click("incident.show_stage");

@@ -30,7 +30,7 @@ void open_leads_twice(Screen& screen, int version) {
 }  // namespace
 
 TEST_CASE("a card names the known bug, and its button replays everything with the current engine") {
-  for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+  for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
     Screen screen(size);
     screen.app().ui().set_reads(true);
     open_leads_twice(screen, 8);

@@ -397,7 +397,7 @@ The end.
   }
 
   TEST_CASE("on a phone the snapshot is in sight when it arrives") {
-    Screen student({390, 844});
+    Screen student({390, 664});
     REQUIRE(student.app().open_lesson("snapshots").ok());
     student.draw(3);
     for (int i = 0; i < 2; ++i) do_step(student);

@@ -88,7 +88,7 @@ TEST_SUITE("log editor") {
   }
 
   TEST_CASE("log editor: on a phone, the count of hidden entries leads to them") {
-    TableUser user("?logs=figure_7", {390, 844});
+    TableUser user("?logs=figure_7", {390, 664});
     REQUIRE_FALSE(user.screen.has("table.cell.1.8"));
     user.screen.click("table.more.1");
     user.screen.draw(2);
@@ -96,7 +96,7 @@ TEST_SUITE("log editor") {
   }
 
   TEST_CASE("log editor: a swipe shows other indexes, and typing returns to the cursor") {
-    TableUser user("?logs=figure_7", {390, 844});
+    TableUser user("?logs=figure_7", {390, 664});
     const std::string before = user.link();
     const Vec2 from = user.screen.region("table.cell.3.5").center();
     user.screen.drag({from, from - Vec2{100, 0}, from - Vec2{4.5F * kTouchTarget, 0}});
@@ -161,7 +161,7 @@ TEST_SUITE("log editor") {
   }
 
   TEST_CASE("log editor: an assumption stands directly above the answers, also after Dismiss") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       TableUser user("?scenario=first_election&paused", size);
       REQUIRE(user.screen.app().open_text("pasted", "S1: 1 - 2\nS2: 1 1 2").ok());
       user.screen.draw(3);
@@ -315,7 +315,7 @@ TEST_SUITE("log editor") {
   }
 
   TEST_CASE("log editor: a phone has a keypad, and compacted logs are explained") {
-    TableUser user("?logs=compacted.1.t1", {390, 844});
+    TableUser user("?logs=compacted.1.t1", {390, 664});
     EXPECT(user.says("table.refusal", "compacted"));
     for (const auto& target : user.screen.app().regions().touchable())
       EXPECT_MESSAGE(std::min(target.second.x, target.second.y) >= kTouchTarget, target.first);

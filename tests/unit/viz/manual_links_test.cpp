@@ -45,7 +45,7 @@ struct ManualReader {
 
 TEST_SUITE("manual") {
   TEST_CASE("the help dialog links to the manual at every size") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{800, 600}, Vec2{390, 844}, Vec2{360, 640}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{800, 600}, Vec2{390, 664}, Vec2{360, 640}}) {
       ManualReader reader(size);
       reader.screen.key(ImGuiKey_F1);
       EXPECT(reader.follow("help.manual") == "index.html");

@@ -267,7 +267,7 @@ TEST_SUITE("mechanisms") {
   }
 
   TEST_CASE("the client offers Write and Read, and a search for readindex offers that read first") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       MechanismScreen screen(five_servers("", ""));
       screen.resize(size);
       screen.draw(3);

@@ -28,7 +28,7 @@ struct OverlapWindow {
   bool presents = false;
 };
 constexpr std::array<OverlapWindow, 5> kOverlapWindows = {
-    {{"390x844", {390, 844}},
+    {{"390x664", {390, 664}},
      {"844x390", {844, 390}},
      {"1920x1080 in presentation mode", {1920, 1080}, true},
      {"1366x650", {1366, 650}},
@@ -388,7 +388,7 @@ TEST_SUITE("overlap") {
   }
 
   TEST_CASE("views and dialogs" * doctest::skip(std::getenv("RAFTARIUM_OVERLAP") != nullptr)) {
-    for (const Vec2 size : test::some_of({Vec2{390, 844}, {1366, 650}, {1280, 800}})) {
+    for (const Vec2 size : test::some_of({Vec2{390, 664}, {1366, 650}, {1280, 800}})) {
       Explorer explorer(size);
       explorer.check_other_dialogs();
       const std::set<std::string> seen = explorer.explore(test::sized(2, 2, 6));

@@ -196,7 +196,7 @@ TEST_SUITE("panels") {
   }
 
   TEST_CASE("a card of the gallery has room for all of its text") {
-    for (const Vec2 size : {Vec2{390, 844}, Vec2{1280, 800}, Vec2{1920, 1080}}) {
+    for (const Vec2 size : {Vec2{390, 664}, Vec2{1280, 800}, Vec2{1920, 1080}}) {
       CAPTURE(size.x);
       Screen screen(size);
       REQUIRE(screen.app().open("first_election").ok());
@@ -323,7 +323,7 @@ TEST_SUITE("panels") {
   }
 
   TEST_CASE("the legend is a help page that names every sign, and the stage has none") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       Screen screen(size);
       REQUIRE(screen.app().open("split_brain").ok());
       screen.draw(3);

@@ -81,7 +81,7 @@ TEST_SUITE("pointing") {
   }
 
   TEST_CASE("a tapped mention stays lit until the next tap") {
-    PointingScreen screen({390, 844});
+    PointingScreen screen({390, 664});
     screen.open_card("Look at S3, and then at entry 2.");
     screen.click("mention.server.3");
     screen.move({-1, -1});

@@ -43,7 +43,7 @@ TEST_SUITE("reading") {
     std::string link;
     Host host;
     host.share = [&](const std::string& shared) { link = shared; };
-    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       Asker teacher("?scenario=first_election&paused", size, host);
       REQUIRE(teacher.app().open_text("week3.md", chapter_of_guide()).ok());
       teacher.draw(3);

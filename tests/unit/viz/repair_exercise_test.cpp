@@ -20,7 +20,7 @@ bool card_reads(Screen& student, const std::string& beginning) {
 
 TEST_SUITE("repair exercises") {
   TEST_CASE("a rule is repaired by typing, also on a phone") {
-    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       Screen student(size);
       student.app().ui().set_reads(true);
       REQUIRE(student.app().open_exercise("repair_may_commit").ok());

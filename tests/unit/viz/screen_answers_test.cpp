@@ -38,7 +38,7 @@ bool has_lost_entry(const Frame& frame) {
 
 TEST_SUITE("answers on the screen") {
   TEST_CASE("a question leads to its answer, its run, the harm and the code, at every size") {
-    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 664}}) {
       Asker student("?scenario=first_election&paused", size);
       student.ask("why not just vote for the longest log?");
       student.proofread();
@@ -70,7 +70,7 @@ TEST_SUITE("answers on the screen") {
   }
 
   TEST_CASE("the stage shows what each step's sentence names, and every step can be read") {
-    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 664}}) {
       Asker student("?scenario=first_election&paused", size);
       for (const lab::Chapter* chapter : all_chapters()) {
         for (const lab::Answer& answer : test::some_of(chapter->answers)) {
@@ -176,7 +176,7 @@ TEST_SUITE("answers on the screen") {
   TEST_CASE("the first path goes on where the host stores nothing") {
     Host host;
     host.kept = [](const std::string&) { return std::string(); };
-    Asker student("?answer=invent-attack&step=3", {390, 844}, host);
+    Asker student("?answer=invent-attack&step=3", {390, 664}, host);
     for (const char* next : {"invent-done", "invent-pre-vote"}) {
       student.push("card.next");
       EXPECT(student.view("answer") == next);
@@ -184,7 +184,7 @@ TEST_SUITE("answers on the screen") {
   }
 
   TEST_CASE("a phone shows the text of an answer before it goes on") {
-    Asker student("?answer=longest-log&without&step=5", {390, 844});
+    Asker student("?answer=longest-log&without&step=5", {390, 664});
     student.push("card.next");
     EXPECT(student.has("answer.lead"));
     student.push("card.next");
@@ -484,7 +484,7 @@ TEST_SUITE("answers on the screen") {
   }
 
   TEST_CASE("on a phone, no callout hides the rejection that an answer is about") {
-    Asker asker("?answer=pre-vote-deadlock&step=2", {390, 844});
+    Asker asker("?answer=pre-vote-deadlock&step=2", {390, 664});
     asker.app().set_reduced_motion(false);
     asker.draw(60);
     const auto& messages = asker.frame().messages;

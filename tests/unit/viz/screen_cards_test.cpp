@@ -138,7 +138,7 @@ TEST_SUITE("cards") {
   }
 
   TEST_CASE("the question about the present moment has a button") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       Screen screen(size);
       REQUIRE(screen.app().open("first_election").ok());
       screen.play_until(900'000);

@@ -52,7 +52,7 @@ struct RuleChanger {
 
 TEST_SUITE("changed rules") {
   TEST_CASE("a tempting change gets a verdict, whose run can be replayed and compared") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{1366, 650}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{1366, 650}, Vec2{390, 664}}) {
       RuleChanger user("first_election", size);
       Screen& screen = user.screen;
       EXPECT(user.requests.empty());
@@ -146,7 +146,7 @@ TEST_SUITE("changed rules") {
 
   TEST_CASE("an opened editor takes the keyboard, except on a phone") {
     {
-      const RuleChanger phone("first_election", {390, 844});
+      const RuleChanger phone("first_election", {390, 664});
       EXPECT_FALSE(ImGui::GetIO().WantTextInput);
     }
     RuleChanger user;

@@ -46,7 +46,7 @@ class CodeReader : public Screen {
 
 TEST_SUITE("code tab") {
   TEST_CASE("it follows the step, with the deciding line in sight at every size") {
-    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {960, 700}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {960, 700}, {390, 664}}) {
       CodeReader reader(size);
       reader.run_to("vote");
       EXPECT(reader.reads(
@@ -118,7 +118,7 @@ TEST_SUITE("code tab") {
   }
 
   TEST_CASE("the rules, the disk and the inspector lead to the code, and every topic is readable") {
-    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       CodeReader reader(size);
       reader.run_to("commit");
       reader.click(size.x < kNarrowBelow ? "code.rules" : "tab.rules");
@@ -143,7 +143,7 @@ TEST_SUITE("code tab") {
   }
 
   TEST_CASE("a lesson has the tab, which shows no decision while a question is open") {
-    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}, {844, 390}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}, {844, 390}}) {
       CodeReader student(size);
       REQUIRE(student.app().open_lesson("elections").ok());
       student.draw(3);

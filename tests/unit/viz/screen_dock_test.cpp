@@ -38,7 +38,7 @@ TEST_SUITE("dock") {
   }
 
   TEST_CASE("narrow, the open tab enlarges the dock first, and then closes it") {
-    Dock dock({390, 844});
+    Dock dock({390, 664});
     EXPECT(dock.view("dock_open") == "false");
     dock.click("tab.logs");
     const float usual = dock.region("panel.dock").h;
@@ -275,7 +275,7 @@ TEST_SUITE("dock") {
   }
 
   TEST_CASE("narrow, every tab is there and shows its panel") {
-    Dock dock({390, 844});
+    Dock dock({390, 664});
     for (const char* tab : {"logs", "member", "story", "space_time", "clients", "metrics"}) {
       dock.click(std::string("tab.") + tab);
       EXPECT(dock.view("tab") == tab);
@@ -284,7 +284,7 @@ TEST_SUITE("dock") {
 
   TEST_CASE("narrow, a name beside the logs chooses its server, however low the rows are") {
     for (const char* scenario : {"first_election", "split_brain"}) {
-      for (const Vec2 size : {Vec2{360, 560}, {360, 640}, {390, 844}, {600, 600}}) {
+      for (const Vec2 size : {Vec2{360, 560}, {360, 640}, {390, 664}, {600, 600}}) {
         CAPTURE(scenario);
         CAPTURE(size.y);
         Screen screen(size);

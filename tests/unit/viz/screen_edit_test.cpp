@@ -86,7 +86,7 @@ TEST_SUITE("editing") {
   }
 
   TEST_CASE("a drag moves an action and not the playhead, and Undo moves it back") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       CAPTURE(size.x);
       Editing editing(size);
       const Vec2 from = editing.region("timeline.action.0").center();

@@ -199,7 +199,7 @@ TEST_CASE("experiment: settings, questions and variants run it again, and Undo t
 }
 
 TEST_CASE("experiment: violations stand above the answer, even those of another row") {
-  for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+  for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
     Experimenter one(size);
     one.open(R"({"experiment": 1, "question": "failover", "runs": 30,
       "variants": [{"set": ["pre_vote=false"]}, {"set": ["pre_vote=false", "bugs=second_vote"]}]})");
@@ -354,7 +354,7 @@ TEST_CASE("experiment: a lesson's step offers its own, and the lesson waits for 
 
 TEST_CASE("experiment: no text overlaps or is clipped, in any built-in experiment") {
   const auto check = [](Experimenter& one, const std::string& what) {
-    for (const Vec2 size : {Vec2{390, 844}, Vec2{844, 390}, Vec2{1920, 1080}, Vec2{1280, 800}}) {
+    for (const Vec2 size : {Vec2{390, 664}, Vec2{844, 390}, Vec2{1920, 1080}, Vec2{1280, 800}}) {
       one.screen.resize(size);
       one.screen.draw(3);
       std::string faults;

@@ -411,7 +411,7 @@ TEST_SUITE("keys") {
   }
 
   TEST_CASE("the Enter that opened the palette chooses nothing while it is held") {
-    Screen phone({390, 844});
+    Screen phone({390, 664});
     REQUIRE(phone.app().open("first_election").ok());
     phone.play_until(700'000);
     phone.click("more");
@@ -446,7 +446,7 @@ TEST_SUITE("keys") {
     keys.key(ImGuiKey_Q);
     EXPECT(keys.app().fit({1920, 1080}, {1920, 1080}) == doctest::Approx(1.8));
     EXPECT(ImGui::GetIO().DisplaySize.y == doctest::Approx(600));
-    EXPECT(keys.app().fit({390, 844}, {390, 844}) == 1);  // everything is large enough there
+    EXPECT(keys.app().fit({390, 664}, {390, 664}) == 1);  // everything is large enough there
     keys.app().fit({1280, 800}, {1280, 800});
     std::vector<std::int64_t> stops;
     for (int i = 0; i < 3; ++i) {

@@ -50,7 +50,7 @@ TEST_SUITE("links") {
   }
 
   TEST_CASE("errors in a link are shown over the list of scenarios") {
-    Screen phone({390, 844});
+    Screen phone({390, 664});
     const base::Status opened = phone.app().open_link("?lesson=nobody");
     REQUIRE(!opened.ok());
     phone.app().say(opened.error().message, true);

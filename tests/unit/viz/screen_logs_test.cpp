@@ -50,7 +50,7 @@ std::string log_scenario(const std::string& cluster, const std::string& actions)
 TEST_SUITE("log matrix") {
   TEST_CASE("7 servers with 14 entries, and 15 servers, fit on a laptop and on a phone") {
     const std::string writes = R"(, {"at": "300ms", "do": "load", "key": "k", "count": 13})";
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       for (const int servers : {7, 15}) {
         CAPTURE(size.x);
         CAPTURE(servers);
@@ -164,7 +164,7 @@ TEST_SUITE("log matrix") {
   TEST_CASE("a row whose entries are out of view says so") {
     LogScreen screen(log_scenario(R"("members": 3)", R"(, {"at": "200ms", "do": "crash", "node": "S3"},
         {"at": "300ms", "do": "load", "key": "k", "count": 60, "clients": 10})"),
-                     {390, 844});
+                     {390, 664});
     screen.go_to(2'000'000);
     EXPECT_FALSE(screen.has("log.3.1"));
     EXPECT(screen.notes(3, "out of view: ends at index 1"));

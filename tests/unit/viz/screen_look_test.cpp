@@ -14,7 +14,8 @@ namespace raftarium::viz {
 namespace {
 
 constexpr Vec2 kLookDesk{1280, 800};
-constexpr Vec2 kLookPhone{390, 844};
+constexpr Vec2 kLookPhone{390, 664};
+constexpr Vec2 kLookTallPhone{390, 844};
 
 // Pauses at the scenario's first open request.
 void play_until_asked(Screen& screen) {
@@ -172,7 +173,7 @@ TEST_SUITE("look") {
       EXPECT(overlap(screen.region("member." + std::to_string(i)), screen.region("stage")));
     screen.click("tab.room");
     EXPECT(screen.region("panel.dock").h == low);
-    screen.resize({390, 844});
+    screen.resize({390, 664});
     screen.click("tab.story");  // the logs take only the height that they need
     const float phone = screen.region("panel.dock").h;
     screen.click("tab.disk");
@@ -197,7 +198,7 @@ TEST_SUITE("look") {
   }
 
   TEST_CASE("a waiting request is marked on the stage, and a click shows it in full") {
-    for (const Vec2 size : {kLookDesk, kLookPhone}) {
+    for (const Vec2 size : {kLookDesk, kLookTallPhone}) {
       CAPTURE(size.x);
       Screen screen(size);
       REQUIRE(screen.app().open("split_brain").ok());
@@ -320,7 +321,7 @@ TEST_SUITE("look") {
   }
 
   TEST_CASE("metrics have two columns on a phone, and fill the width from the beginning") {
-    Screen screen(kLookPhone);
+    Screen screen(kLookTallPhone);
     REQUIRE(screen.app().open("fifty_clients").ok());
     screen.app().seek(2'000'000);
     screen.draw(3);
@@ -383,7 +384,7 @@ TEST_SUITE("look") {
   }
 
   TEST_CASE("the label of a joint configuration covers no member or client") {
-    for (const Vec2 size : {kLookPhone, kLookDesk, Vec2{960, 600}}) {
+    for (const Vec2 size : {kLookTallPhone, kLookDesk, Vec2{960, 600}}) {
       CAPTURE(size.x);
       Screen screen(size);
       REQUIRE(screen.app().open("joint_replacement").ok());

@@ -138,7 +138,7 @@ TEST_SUITE("moments") {
     EXPECT(moments.view("speed") == kSpeeds.back().name);
     moments.click_at({track.x + 3, track.center().y});
     EXPECT(moments.view("speed") == kSpeeds.front().name);
-    moments.resize({390, 844});
+    moments.resize({390, 664});
     moments.click("speed.more");
     EXPECT(moments.view("speed") == kSpeeds[1].name);
     moments.click("speed.less");

@@ -378,7 +378,7 @@ TEST_SUITE("pointer") {
   }
 
   TEST_CASE("narrow, a member is shown under its tab and can be acted on") {
-    ClusterUnderPointer cluster({390, 844});
+    ClusterUnderPointer cluster({390, 664});
     cluster.click("member.3");
     EXPECT(cluster.view("selected") == "3");
     EXPECT(cluster.has("offer.crash"));

@@ -82,7 +82,7 @@ Host host_with_storage(std::map<std::string, std::string>& stored) {
 
 TEST_SUITE("Invent Raft on the screen") {
   TEST_CASE("every wrong option fails and is marked, and the right one joins the sheet") {
-    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 664}}) {
       Asker student("?answer=roles", size);
       for (const lab::Answer& round : test::some_of(classroom::invent_raft().answers)) {
         if (!round.run || !round.run->has_choice) continue;
@@ -125,7 +125,7 @@ TEST_SUITE("Invent Raft on the screen") {
   }
 
   TEST_CASE("the reader breaks each round at the stage, and the repair meets the same moves") {
-    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       Asker student("?answer=roles", size);
       for (const lab::Answer& round : classroom::invent_raft().answers) {
         if (!round.run || !round.run->puzzle) continue;
@@ -208,7 +208,7 @@ TEST_SUITE("Invent Raft on the screen") {
   }
 
   TEST_CASE("on a phone, a server's moves leave its log in sight") {
-    Asker student("?answer=invent-own-term&moves=", {390, 844});
+    Asker student("?answer=invent-own-term&moves=", {390, 664});
     student.click("member.5");
     EXPECT_FALSE(overlap(student.region("offer.crash"), student.region("log.5.2")));
     EXPECT_FALSE(overlap(student.region("offer.heal"), student.region("log.5.2")));
@@ -407,7 +407,7 @@ TEST_SUITE("Invent Raft on the screen") {
     const std::string guide = *json::read_given_file("assets/docs/teachers/teaching.md");
     const std::size_t from = guide.find("## How many votes");
     const std::string chapter = "# Mine\n" + guide.substr(from, guide.find("````", from) - from);
-    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       Asker student("?answer=roles", size);
       REQUIRE(student.app().open_text("mine.md", chapter).ok());
       student.draw(3);
@@ -491,7 +491,7 @@ The paper.
       visitor.push("card.choice.2");
       play_to_choice(visitor);
     }
-    Asker reader("?answer=paxos", {390, 844}, host_with_storage(stored));
+    Asker reader("?answer=paxos", {390, 664}, host_with_storage(stored));
     reader.click("course");
     reader.proofread();
     reader.push("course.chapter.0");

@@ -86,7 +86,7 @@ TEST_SUITE("rules tab") {
   }
 
   TEST_CASE("a selected message or server keeps the tab, in a window and on a phone") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       RuleReader reader("scenario=first_election", size);
       reader.push(raft::Rule::StartElection);
       for (int i = 0; i < 50 && reader.frame().messages.empty(); ++i) reader.key(ImGuiKey_RightArrow);
@@ -228,7 +228,7 @@ TEST_SUITE("rules tab") {
       reader.click("share");
       reader.click("share.share");
     }
-    Screen phone({390, 844});
+    Screen phone({390, 664});
     REQUIRE(phone.app().open_link(link + "&nonstop").ok());
     phone.draw(3);
     EXPECT(phone.words_in("rules.who").starts_with("S2 at "));

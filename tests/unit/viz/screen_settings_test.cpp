@@ -92,7 +92,7 @@ TEST_SUITE("settings") {
   }
 
   TEST_CASE("PreVote and CheckQuorum are switches for pointer, finger, keyboard and screen reader") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       Dials lab("first_election", 1'000'000, size);
       const std::string before = lab.setting("pre_vote");
       lab.click("settings.pre_vote");
@@ -239,7 +239,7 @@ TEST_SUITE("settings") {
   }
 
   TEST_CASE("the stage adds a server and removes the selected one, also by keyboard and on a phone") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       CAPTURE(size.x);
       Dials lab("first_election", 1'000'000, size);
       lab.app().ui().focus_on("stage.add_server");

@@ -277,7 +277,7 @@ TEST_SUITE("sites on the screen") {
   TEST_CASE("no text overlaps, with few or many sites, whole or partitioned") {
     for (const std::size_t sites : {2U, 3U, 4U, 5U, 12U}) {
       const std::size_t servers = sites + 3;
-      for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}, Vec2{1920, 1080}}) {
+      for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}, Vec2{1920, 1080}}) {
         CAPTURE(sites);
         CAPTURE(size.x);
         SiteScreen screen(first_regions(sites) + "\nmembers=" + std::to_string(servers), size);

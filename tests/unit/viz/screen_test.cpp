@@ -17,7 +17,7 @@ namespace {
 using raft::NodeId;
 
 constexpr std::array<Vec2, 8> kWindowSizes = {
-    {{320, 568}, {844, 390}, {390, 844}, {768, 1024}, {900, 600}, {1280, 800}, {1920, 1080}, {3840, 2160}}};
+    {{320, 568}, {844, 390}, {390, 664}, {768, 1024}, {900, 600}, {1280, 800}, {1920, 1080}, {3840, 2160}}};
 
 // Whether a region is a button or similar, not part of a drawing.
 bool is_control(const std::string& name) {
@@ -32,7 +32,7 @@ bool is_control(const std::string& name) {
 
 TEST_SUITE("screen") {
   TEST_CASE("the first hint is shown until the first act") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       CAPTURE(size.x);
       Screen screen(size);
       REQUIRE(screen.app().open("first_election").ok());
@@ -89,7 +89,7 @@ TEST_SUITE("screen") {
   }
 
   TEST_CASE("narrow, nothing to touch is smaller than a finger") {
-    for (const Vec2 size : {Vec2{320, 568}, Vec2{390, 844}, Vec2{768, 1024}}) {
+    for (const Vec2 size : {Vec2{320, 568}, Vec2{390, 664}, Vec2{768, 1024}}) {
       CAPTURE(size.x);
       Screen screen(size);
       REQUIRE(screen.app().open("first_election").ok());
@@ -209,7 +209,7 @@ TEST_SUITE("screen") {
 
   TEST_CASE("drawing moves no world: the same time, the same digest, whatever the window") {
     std::set<std::uint64_t> digests;
-    for (const Vec2 size : {Vec2{390, 844}, Vec2{1280, 800}, Vec2{2560, 1440}}) {
+    for (const Vec2 size : {Vec2{390, 664}, Vec2{1280, 800}, Vec2{2560, 1440}}) {
       Screen screen(size);
       REQUIRE(screen.app().open("leader_crash").ok());
       screen.app().set_playing(false);

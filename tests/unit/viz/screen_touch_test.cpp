@@ -14,7 +14,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr Vec2 kTelephone{390, 844};
+constexpr Vec2 kTelephone{390, 664};
 
 struct Telephone : Screen {
   explicit Telephone(Vec2 size = kTelephone) : Screen(size, host(this)) {
@@ -94,6 +94,7 @@ TEST_SUITE("touch") {
   TEST_CASE("every touch target is as large as a finger, on all tabs and in all lists" *
             doctest::skip(test::kSanitized)) {
     Telephone telephone;
+    telephone.resize({390, 844});  // so that the walk's buttons need no scrolling
     TouchWalk walk{{}, telephone};
     telephone.fork();
     telephone.click("member.3");

@@ -86,7 +86,7 @@ class FirstPlayer : public Screen {
 
 TEST_SUITE("the first visit") {
   TEST_CASE("the first picture shows a running election under one line of purpose, with the story first") {
-    for (const Vec2 size : {Vec2{1280, 800}, {1920, 1080}, {390, 844}, {320, 568}, {844, 390}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {1920, 1080}, {390, 664}, {320, 568}, {844, 390}}) {
       CAPTURE(size.x);
       Screen visitor(size);
       visitor.app().welcome();
@@ -353,7 +353,7 @@ TEST_SUITE("the first visit") {
   }
 
   TEST_CASE("the card says what each button has caused, and leads on to the course") {
-    for (const Vec2 size : {Vec2{1366, 650}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1366, 650}, {390, 664}}) {
       FirstPlayer visitor(size);
       visitor.click("card.try.0");
       visitor.skip_to("is under way");
@@ -437,7 +437,7 @@ TEST_SUITE("the first visit") {
   }
 
   TEST_CASE("on a phone, a notice leaves the buttons of the stage free") {
-    FirstPlayer visitor({390, 844});
+    FirstPlayer visitor({390, 664});
     visitor.click("card.leave");
     visitor.app().steer(cmd::Say{"Undo returns to your session in “Five servers”."});
     visitor.draw(3);

@@ -198,7 +198,7 @@ TEST_SUITE("stage") {
   }
 
   TEST_CASE("no wall runs through the switcher") {
-    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {1920, 1080}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {1920, 1080}, {390, 664}}) {
       StageScreen screen("split_brain", "ring", size);
       screen.go_to(2'891'000);
       REQUIRE(screen.has("cut.0"));
@@ -291,7 +291,7 @@ TEST_SUITE("stage") {
       screen.go_to(50'000'000);
       screen.step_to("commits entry");
       for (const std::string arrangement : {"ring", "rows"}) {
-        for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+        for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
           INFO(screen.frame().members.size(), " servers, ", arrangement, ", ", size.x);
           screen.resize(size);
           screen.app().look_as("stage=" + arrangement);

@@ -134,7 +134,7 @@ TEST_SUITE("sets of tasks") {
   }
 
   TEST_CASE("an assignment's link opens a page that says what to do, and starts with one click") {
-    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}, {844, 390}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}, {844, 390}}) {
       CAPTURE(size.x);
       Screen student(size);
       REQUIRE(student.app().open_link("?set=elections+split_vote+longest_log&title=Week+3").ok());
@@ -161,7 +161,7 @@ TEST_SUITE("sets of tasks") {
       before.click("card.choice.0");
     }
     const std::string link = "?set=votes_in_figure_7+agreement+longest_log&title=Week+3";
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       Screen student(size, device.host());
       REQUIRE(student.app().open_text("shared", link).ok());
       student.draw(3);
@@ -358,7 +358,7 @@ TEST_SUITE("sets of tasks") {
 
   TEST_CASE("a visitor without an id is asked once for a set, and told what that means") {
     Device device;
-    Screen student({390, 844}, device.host());
+    Screen student({390, 664}, device.host());
     REQUIRE(student.app().open_text("shared", "?set=fresh_read+longest_log").ok());
     student.draw(3);
     student.click("exercise.fresh_read");
