@@ -27,6 +27,41 @@ test("a worker checks a teacher's chapter, and a refusal stays on the first scre
   await picture(lab, 'page-chapter-check');
 });
 
+test("an empty request ends a chapter's check, without a report", async ({ context, origin }) => {
+  // The module alone, with workers that the test answers for.
+  const page = await (await context()).context.newPage();
+  const files = {
+    '': '<link rel="icon" href="../icon.svg">',
+    'chapters.json': '["a chapter"]',
+    'chapters.mjs': readFileSync(new URL('../../web/page/chapters.mjs', import.meta.url), 'utf8'),
+    'load.mjs': `export const laboratoryBinary = 0; window.workers = [];
+      export const newWorker = () => ({ postMessage() { workers.push(this); }, terminate() { this.ended = true; } });`,
+  };
+  await page.route('**/alone/*', (route) => {
+    const name = route.request().url().split('/').pop();
+    return route.fulfill({ body: files[name], contentType: name ? 'text/javascript' : 'text/html' });
+  });
+  await page.goto(`${origin}alone/`);
+  const seen = await page.evaluate(`(async () => {
+    const chapters = new (await import('./chapters.mjs')).Chapters();
+    const reports = [];
+    const check = async (request) => {
+      chapters.check(request, (result) => reports.push(result));
+      await chapters.fetch();
+      await new Promise((later) => setTimeout(later));
+    };
+    await Promise.all([check('left before the chapters have arrived'), check('')]);
+    await check('left while it runs');
+    await check('');
+    const ended = workers.map((worker) => worker.ended);
+    await check('wanted');
+    workers.forEach((worker, at) => worker.onmessage({ data: ['result ' + at] }));
+    await new Promise((later) => setTimeout(later));
+    return { ended, reports, isOver: workers.at(-1).ended };
+  })()`);
+  assert.deepEqual(seen, { ended: [true], reports: ['result 1'], isOver: true });
+});
+
 test("a remote's F5 does not reload a presentation", async ({ open }) => {
   const lab = await open('?answer=roles&present', small);
   const reloads = () => lab.page.evaluate(() =>
@@ -63,7 +98,7 @@ test('every link of the pages leads to a file and an anchor', async ({ folder })
 });
 
 test('a chapter reads without JavaScript on a phone, with a picture of each step', async ({ context, origin }) => {
-  const phone = await context({ javaScriptEnabled: false, viewport: { width: 390, height: 844 } });
+  const phone = await context({ javaScriptEnabled: false, viewport: { width: 390, height: 664 } });
   const page = await phone.context.newPage();
   await page.goto(`${origin}answers/elections.html#longest-log`);
   const answer = page.locator('#longest-log');

@@ -19,6 +19,8 @@ export class Chapters {
   isLoaded = false;
   /** @type {Promise<string[]> | undefined} */
   #download;
+  /** @type {{ worker?: Worker }} */
+  #check = {};
 
   // Returns no chapters after a failure, and tries again a little later.
   fetch() {
@@ -40,18 +42,23 @@ export class Chapters {
   }
 
   /**
-   * Checks a teacher's chapter in a worker (viz::Host::check). Returns the result, or why there is none.
+   * Ends the check that runs, without a report. Then checks a teacher's chapter in a worker, unless `request` is empty
+   * (viz::Host::check).
    * @param {string} request
-   * @returns {Promise<string>}
+   * @param {(result: string) => void} report gets the result, or why there is none
    */
-  async check(request) {
+  async check(request, report) {
+    this.#check.worker?.terminate();
+    const mine = (this.#check = { worker: undefined });
+    if (!request) return;
     const unloaded = 'A part of the page could not be loaded. Check your network.';
     const files = await this.fetch();
-    if (files.length === 0) return unloaded;
-    let worker;
-    return new Promise((resolve, reject) => {
-      worker = Object.assign(newWorker(), { onmessage: ({ data }) => resolve(data[0]), onerror: reject });
-      worker.postMessage([laboratoryBinary, 'check', '', files, request]);
-    }).catch(() => unloaded).finally(() => worker?.terminate());
+    if (mine !== this.#check) return;
+    const result = files.length === 0 ? unloaded : await new Promise((resolve, reject) => {
+      mine.worker = Object.assign(newWorker(), { onmessage: ({ data }) => resolve(data[0]), onerror: reject });
+      mine.worker.postMessage([laboratoryBinary, 'check', '', files, request]);
+    }).catch(() => unloaded);
+    mine.worker?.terminate();
+    if (mine === this.#check) report(result);
   }
 }
