@@ -133,7 +133,7 @@ for (const [old, lacks] of [['Chrome 96', 'font-synthesis'], ['Safari 15', 'over
       }, lacks);
       const page = await watched.context.newPage();
       await page.goto(server.url);
-      await says(page, /too old.*needs Chrome or Edge 97, Firefox 98, Safari 16, or a newer version\./);
+      await says(page, /too old.*needs Chrome or Edge 97, Firefox 98, Safari 16, or a newer version\. .* iOS 16\./);
       watched.complaints.length = 0; // the browser reports the same error
     } finally {
       await server.stop();

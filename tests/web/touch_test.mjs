@@ -1,11 +1,11 @@
-// The page on a phone: 390x844, three device pixels per pixel, touch.
+// The page on a phone: 390x664, which Safari's bars leave on an iPhone, three device pixels per pixel, touch.
 
 import assert from 'node:assert/strict';
 import { suite } from './suite.mjs';
 
 const test = suite('touch');
 
-const telephone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 3, hasTouch: true, isMobile: true };
+const telephone = { viewport: { width: 390, height: 664 }, deviceScaleFactor: 3, hasTouch: true, isMobile: true };
 
 test('a swipe across a table shows its later indexes', async ({ open }) => {
   const lab = await open('?logs=figure_7', { ...telephone, deviceScaleFactor: 1 });
@@ -20,7 +20,7 @@ test('a swipe across a table shows its later indexes', async ({ open }) => {
 
 test('a tap presses once, a long press opens the menu', async ({ open, picture }) => {
   const lab = await open('?t=600000&paused', telephone);
-  assert.deepEqual(await size(lab), { css: [390, 844], pixels: [1170, 2532] });
+  assert.deepEqual(await size(lab), { css: [390, 664], pixels: [1170, 1992] });
   await picture(lab, 'page-telephone');
   const { event } = await lab.frame();
   const twin = await open('?t=600000&paused', telephone);
@@ -106,6 +106,42 @@ test('a finger scrolls the story and drags the playhead', async ({ open, picture
   await touch('touchEnd');
 });
 
+test('two fingers enlarge the page, and make it small again', async ({ open }) => {
+  const lab = await open('?t=600000&paused', { ...telephone, deviceScaleFactor: 1 });
+  const { digest } = await lab.frame();
+  const touch = await fingers(lab);
+  const pinch = async (...distances) => {
+    for (const [at, by] of distances.entries()) {
+      await touch(at === 0 ? 'touchStart' : 'touchMove', { x: 150 - by, y: 200, id: 0 }, { x: 150 + by, y: 200, id: 1 });
+    }
+    await touch('touchEnd');
+  };
+  await pinch(20, 40, 60, 80, 100);
+  await lab.until('it is large', () => visualViewport.scale > 1.5);
+  await pinch(140, 100, 60, 30, 10);
+  await lab.until('it is small', () => visualViewport.scale < 1.01);
+  assert.equal((await lab.frame()).digest, digest);
+});
+
+test('the magnifier shows the keyboard, whose field is where the user types', async ({ open }) => {
+  const lab = await open('?t=600000&paused', { ...telephone, deviceScaleFactor: 1 });
+  const typed = lab.page.locator('#typed:focus');
+  await lab.tap('ask_raft');
+  assert.ok((await typed.boundingBox()).y < 100);
+  const { y } = await lab.place('palette.field');
+  await lab.until('it takes text', ({ view }) => view.settled);
+  await lab.page.keyboard.insertText('vote');
+  await lab.until('it looks for that', ({ view }) => view.filter === 'vote');
+  await lab.tap('palette.field');
+  assert.ok(Math.abs((await typed.boundingBox()).y - y) < 5);
+});
+
+test('the home screen gets an icon that is no SVG', async ({ origin }) => {
+  const [, name] = /rel="apple-touch-icon" href="(.*?)"/.exec(await (await fetch(origin)).text());
+  const png = Buffer.from(await (await fetch(origin + name)).arrayBuffer());
+  assert.deepEqual([png.toString('latin1', 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)], ['PNG', 180, 180]);
+});
+
 function size(lab) {
   return lab.page.evaluate(() => {
     const canvas = document.getElementById('stage');
@@ -115,5 +151,5 @@ function size(lab) {
 
 async function fingers(lab) {
   const browser = await lab.page.context().newCDPSession(lab.page);
-  return (type, point) => browser.send('Input.dispatchTouchEvent', { type, touchPoints: point ? [point] : [] });
+  return (type, ...touchPoints) => browser.send('Input.dispatchTouchEvent', { type, touchPoints });
 }

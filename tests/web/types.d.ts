@@ -1,10 +1,10 @@
 // Types that the scripts of the page and of its tests share without imports (lint.mjs).
 
 interface Window {
-  raftarium?: { frame(): any; regions(): Record<string, number[]> };  // web/README.md
-  raftariumFetch(address: string): FetchedPart;                       // fetch.js
+  raftarium?: { frame(): any; regions(): Record<string, number[]>; fail(how: string): void }; // web/README.md
+  raftariumFetch(address: string): FetchedPart; // fetch.js
   raftariumFirst: FetchedPart;
-  copied?: string;                                                    // share_test.mjs
+  copied?: string; // share_test.mjs
 }
 
 interface FetchedPart {

@@ -38,6 +38,7 @@ const splash = new Splash();
 try {
   if (window.WebAssembly) await run(); // otherwise trouble.js has reported it
 } catch (error) {
+  if (error instanceof WebAssembly.RuntimeError) throw error; // trouble.js reports it, as it does after the start
   tellTrouble(error);
 }
 
@@ -119,7 +120,7 @@ async function run() {
       keep,
       recall: (name) => program.hand(recall(name) ?? ''),
       search: (request) => search(request, (...report) => (program.searched(...report), screen.wake())),
-      check: (request) => chapters.check(request).then((result) => (program.checked(result), screen?.wake())),
+      check: (request) => chapters.check(request, (result) => (program.checked(result), screen?.wake())),
       changed: (address, view, title) => {
         link.changed(address, view);
         link.setTitle(title);
@@ -134,10 +135,6 @@ async function run() {
         () => complain('The browser did not allow reading the clipboard. Paste with the keyboard instead.')),
       chooseFiles: () => document.getElementById('files').click(),
       mark: (name) => performance.mark(`raftarium:${name}`),
-    },
-    onAbort: (reason) => {
-      screen?.stop();
-      tellTrouble(new Trouble('Raftarium has stopped.', `This is a bug in the program: ${reason}`));
     },
   };
   if (lacksChapters(link.at)) chapters.fetch();
@@ -205,6 +202,7 @@ async function run() {
   window.raftarium = Object.freeze({
     frame: () => shown.frame(),
     regions: () => shown.regions(),
+    fail: (how) => laboratory._fail_on_purpose(['check', 'abort', 'trap'].indexOf(how)),
   });
   takeTroubleBack(); // the page runs, so the error did not matter
   loadChapters().then(keepForOffline);
@@ -212,7 +210,8 @@ async function run() {
 
 // The program still runs, so its session goes into the address before the reload.
 function tellGraphicsGone(program, sharing) {
-  const advice = 'Reloading the page may restore them. The page then tries to reopen your session.';
+  const advice = 'Reloading the page, or else restarting the browser, may restore them. The page then tries to ' +
+    'reopen your session.';
   tellTrouble(new Trouble('The browser has reset the graphics of this page.', advice), () => sharing.keep(program));
 }
 

@@ -1,5 +1,7 @@
 // The canvas: keeps its size in device pixels, and draws only when a picture is due.
 
+import { pixelRatio } from './pixels.mjs';
+
 const usualGapS = 1 / 60;
 const mostAnswers = 6; // a tap takes four: the finger arrives, presses, releases, leaves
 const graphicsPatienceMs = 5000;
@@ -20,7 +22,6 @@ export class Screen {
   #size = ''; // of the canvas, as the program knows it
   #requested = 0;
   #last = 0; // time of the last picture, or 0 after a pause
-  #stopped = false;
   #lost = 0; // timer that waits for a lost context; 0 if none is lost
   #graphicsGone;
 
@@ -40,7 +41,7 @@ export class Screen {
 
   // Draws one picture at once. No other one follows before start().
   drawFirst() {
-    this.#fit(this.#canvas.clientWidth, this.#canvas.clientHeight, devicePixelRatio);
+    this.#fit(this.#canvas.clientWidth, this.#canvas.clientHeight);
     this.#program.draw(usualGapS);
   }
 
@@ -60,16 +61,13 @@ export class Screen {
     });
     // No pictures are drawn while the page is hidden, and the program must not count that time.
     document.addEventListener('visibilitychange', () => (this.#last = 0));
+    // WebKit has emptied the canvas of a page that Back returns to.
+    addEventListener('pageshow', ({ persisted }) => persisted && this.wake());
     this.#request();
-  }
-
-  stop() {
-    this.#stopped = true;
   }
 
   // Draws after input, until the program has settled.
   wake() {
-    if (this.#stopped) return;
     this.#program.wake();
     this.#request();
   }
@@ -90,7 +88,7 @@ export class Screen {
   }
 
   #request() {
-    if (this.#requested || this.#stopped) return;
+    if (this.#requested) return;
     this.#requested = requestAnimationFrame((now) => {
       this.#requested = 0;
       this.#draw(now);
@@ -99,7 +97,7 @@ export class Screen {
 
   // Returns true if the input needs another picture.
   #draw(now) {
-    if (this.#stopped || this.#lost) return false;
+    if (this.#lost) return false;
     const gapS = this.#last ? Math.max(0.001, (now - this.#last) / 1000) : usualGapS;
     let more = false;
     for (const source of this.#sources) more = source(gapS) || more;
@@ -118,7 +116,7 @@ export class Screen {
     // Without the exact box, the observer does not see a change of zoom.
     const watch = () => {
       matchMedia(`(resolution: ${devicePixelRatio}dppx)`).addEventListener('change', () => {
-        this.#resizedTo(this.#canvas.clientWidth, this.#canvas.clientHeight, devicePixelRatio);
+        this.#resizedTo(this.#canvas.clientWidth, this.#canvas.clientHeight);
         watch();
       }, { once: true });
     };
@@ -130,20 +128,22 @@ export class Screen {
     const { inlineSize, blockSize } = entry.devicePixelContentBoxSize?.[0] ?? {};
     // Browsers that emulate another screen report the box of the real one.
     const real = Math.abs(inlineSize - width * devicePixelRatio) < 2;
-    this.#resizedTo(width, height, devicePixelRatio, real ? inlineSize : undefined, real ? blockSize : undefined);
+    this.#resizedTo(width, height, real ? inlineSize : undefined, real ? blockSize : undefined);
   }
 
-  #resizedTo(width, height, ratio, pixelWidth, pixelHeight) {
-    if (!this.#fit(width, height, ratio, pixelWidth, pixelHeight)) return;
+  #resizedTo(width, height, pixelWidth, pixelHeight) {
+    if (!this.#fit(width, height, pixelWidth, pixelHeight)) return;
     // Draw at once, because resizing a canvas clears it.
     this.#program.wake();
     this.#draw(performance.now());
   }
 
   // Returns true if the size changed.
-  #fit(width, height, ratio, pixelWidth = Math.round(width * ratio), pixelHeight = Math.round(height * ratio)) {
+  #fit(width, height, pixelWidth, pixelHeight) {
     if (width < 1 || height < 1) return false;
     const canvas = this.#canvas;
+    pixelWidth ??= Math.round(width * pixelRatio(canvas));
+    pixelHeight ??= Math.round(height * pixelRatio(canvas));
     const size = [width, height, pixelWidth, pixelHeight].join();
     if (this.#size === size) return false;
     this.#size = size;

@@ -2,7 +2,7 @@
 // page's modules report theirs by the event raftarium:trouble (splash.mjs).
 (function () {
   var root = document.documentElement;
-  var told = null; // {what, advice, stays}
+  var told = null; // {what, advice, stays, hasStopped}
   var again = null; // called by "Try again" before the reload
   var unsent; // the first module that failed to load; the error of the script that imports it does not name it
   var whole = root.hasAttribute('data-whole'); // the page is a single file (web/scripts/single.mjs)
@@ -21,6 +21,11 @@
       if (again) again();
       location.reload();
     };
+    if (told.hasStopped) {
+      byId('trouble-again').textContent = 'Reload';
+      byId('trouble-leave').hidden = false;
+      document.querySelector('main').hidden = true;
+    }
     byId('splash').classList.add('failed');
     byId('trouble').hidden = false;
     byId('trouble-again').focus();
@@ -72,20 +77,24 @@
     else if (source && source.tagName === 'LINK' && isOurs(source.href)) tellRefused(source.href);
     else if (source && source.tagName === 'SCRIPT' && isOurs(source.src)) tellRefused(unsent || source.src);
     else if (source === window) {
-      tellEnd(event.error, event.message);
+      tellStop(event.error);
       if (!hasStarted() && (whole || isOurs(event.filename))) tell('Raftarium could not start.', event.message);
     }
   }, true);
   // page.mjs reports errors of the promises that it awaits.
   addEventListener('unhandledrejection', function (event) {
-    tellEnd(event.reason, String(event.reason));
+    tellStop(event.reason);
   });
 
-  // After the start, other errors only go to the console. A program that has trapped draws nothing more, so the user
-  // has to know.
-  function tellEnd(error, message) {
-    var ended = window.WebAssembly && WebAssembly.RuntimeError && error instanceof WebAssembly.RuntimeError;
-    if (ended) tell('Raftarium has stopped.', 'This is a bug in the program: ' + message);
+  // After the start, other errors only go to the console. A program that has stopped (instance.mjs) draws nothing
+  // more, so this replaces any other error. A reload may stop in the same place, hence the link to the gallery.
+  function tellStop(error) {
+    if (!window.WebAssembly || !(error instanceof WebAssembly.RuntimeError) || (told && told.hasStopped)) return;
+    var advice = 'Reason: ' + error.message + '\nReload to continue where you were. If it stops again, open ' +
+      'something else. Your stored sessions stay on this device.';
+    told = { what: 'Raftarium has stopped.', advice: advice, stays: true, hasStopped: true };
+    again = null;
+    if (byId('trouble-again')) show();
   }
 
   addEventListener('raftarium:trouble', function (event) {
@@ -99,7 +108,7 @@
       'file, and open http://localhost:8080');
   } else if (!('noModule' in document.createElement('script')) || !window.HTMLDialogElement || !knowsPolicy()) {
     tell('This browser is too old for Raftarium.',
-      'It needs Chrome or Edge 97, Firefox 98, Safari 16, or a newer version.');
+      'It needs Chrome or Edge 97, Firefox 98, Safari 16, or a newer version. An iPhone or iPad needs iOS 16.');
   } else if (!window.WebAssembly) {
     tell('This browser does not run WebAssembly.',
       'Raftarium needs it. Some browsers turn it off in their strictest mode, but can allow it for a site.');

@@ -24,7 +24,8 @@ export class Typing {
       if (document.activeElement === field) event.preventDefault();
     });
     field.addEventListener('beforeinput', (event) => this.#written(event));
-    field.addEventListener('compositionstart', () => this.#moveToCaret());
+    // An input method shows its candidates at the field. Phones show them above the keyboard, and would scroll.
+    field.addEventListener('compositionstart', () => this.#byFinger || this.#moveTo(program.caret()));
     field.addEventListener('compositionupdate', ({ data }) => this.#compose([...data]));
     field.addEventListener('compositionend', ({ data }) => {
       this.#compose([...data]);
@@ -60,10 +61,14 @@ export class Typing {
     event.preventDefault();
   }
 
-  // Shows the phone's keyboard after a tap on a text field. Browsers allow that only within the tap's event.
+  // Shows the phone's keyboard after a tap on a text field, or on the button that opens the search. Browsers allow
+  // that only within the tap's event. iOS may pan to the focused field, so it goes where the finger is.
   tapped({ x, y }) {
-    if (this.#program.fingerWrites(x, y)) this.#field.focus({ preventScroll: true });
-    else this.#field.blur();
+    const [left, top, width, height] = this.#program.regions().ask_raft ?? [];
+    const asks = x >= left && x < left + width && y >= top && y < top + height && !this.#program.frame().view.popup;
+    if (!asks && !this.#program.fingerWrites(x, y)) return this.#field.blur();
+    this.#moveTo({ x, y: asks ? 0 : y });
+    this.#field.focus({ preventScroll: true });
   }
 
   #written(event) {
@@ -73,10 +78,7 @@ export class Typing {
     if (event.inputType.startsWith('delete')) this.#press('Backspace');
   }
 
-  // An input method shows its candidates at the field. Phones show them above the keyboard, and would scroll.
-  #moveToCaret() {
-    if (this.#byFinger) return;
-    const { x, y } = this.#program.caret();
+  #moveTo({ x, y }) {
     const { left, top } = this.#canvas.getBoundingClientRect();
     Object.assign(this.#field.style, { position: 'fixed', left: `${left + x}px`, top: `${top + y}px`, height: '20px' });
   }

@@ -18,6 +18,7 @@ endfunction()
 
 # Makes bin/NAME.wasm, and bin/NAME.js, which defines createProgram. The page's Content-Security-Policy forbids
 # generating code at run time, hence DYNAMIC_EXECUTION=0. Scripts name a program's canvas in specialHTMLTargets.
+# ABORTING_MALLOC gives a lack of memory as the reason of the abort (page/instance.mjs).
 function(web_program target name)
   cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "SOURCES;DEPENDS")
   add_executable(${target} ${arg_SOURCES})
@@ -33,7 +34,8 @@ function(web_program target name)
     LINKER:--strip-all,--compress-relocations
     --no-entry -sMODULARIZE=1 -sEXPORT_NAME=createProgram -sENVIRONMENT=web,worker -sFILESYSTEM=0
     -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sDYNAMIC_EXECUTION=0 -sSUPPORT_LONGJMP=0 -sTEXTDECODER=2
-    -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sEXPORTED_RUNTIME_METHODS=${exports} ${browsers})
+    -sALLOW_MEMORY_GROWTH=1 -sABORTING_MALLOC=1 -sTOTAL_STACK=1048576
+    -sEXPORTED_RUNTIME_METHODS=${exports} ${browsers})
 endfunction()
 
 # page_calls.cpp comes first: in one unit, EM_JS cannot make an import of a function that was called before.

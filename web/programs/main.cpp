@@ -4,10 +4,12 @@
 
 #include <emscripten/emscripten.h>
 
+#include <cstdlib>
 #include <memory>
 #include <string>
 #include <utility>
 
+#include "base/check.h"
 #include "viz/app/app.h"
 #include "web/programs/experiments.h"
 #include "web/programs/page_calls.h"
@@ -151,6 +153,13 @@ EMSCRIPTEN_KEEPALIVE void report_copy(bool succeeded) { app().copied(succeeded);
 EMSCRIPTEN_KEEPALIVE void share() { app().steer(viz::cmd::Share{}); }
 EMSCRIPTEN_KEEPALIVE void save_session(bool whole) {
   app().steer(viz::cmd::Export{whole ? "branches" : "session"});
+}
+
+// For tests of what the page does after a bug: see README.md.
+EMSCRIPTEN_KEEPALIVE void fail_on_purpose(int how) {
+  CHECK(how != 0, "a test has asked for it");
+  if (how == 1) std::abort();
+  __builtin_trap();
 }
 
 }  // extern "C"

@@ -115,7 +115,7 @@ fixed.set('index.html', fill(page('index.html'), {
   ].join('; '),
 }));
 for (const name of readdirSync(inSources('web/page')).sort()) {
-  if (name.endsWith('.svg') || name.endsWith('.webmanifest')) fixed.set(name, page(name));
+  if (/\.(svg|png|webmanifest)$/.test(name)) fixed.set(name, readFileSync(inSources(`web/page/${name}`)));
 }
 const inVersion = (names) => names.map((name) => `${version}/${name}`);
 if (!options.first) {
