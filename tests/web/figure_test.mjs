@@ -99,6 +99,56 @@ test('shows two runs, and lets its reader change a named setting', async (tools)
   assert.match(JSON.stringify(refused), /settings: unknown setting/);
 });
 
+test("each parameter in the manual's table has its effect", async (tools) => {
+  const manual = readFileSync(new URL('../../assets/docs/authors/figures.md', import.meta.url), 'utf8');
+  const table = /^## URL parameters[^]*?^## /m.exec(manual)[0].match(/^\| `.*?\|/gm);
+  const page = await (await tools.context({ viewport: { width: 700, height: 700 }, colorScheme: 'light' }))
+    .context.newPage();
+  const look = async (query) => {
+    await page.goto(`${tools.origin}figure.html?scenario=split_brain&v=8${query}`);
+    const state = await drawn(page);
+    const colours = await page.locator('.figure').evaluate((figure) => figure.getAttribute('style') + figure.className);
+    return { ...state, ...await inspect(page), colours };
+  };
+  const usual = await look('');
+  const adds = (name) => ({ regions }) => [regions, usual.regions]
+    .map((all) => Object.keys(all).some((one) => one.startsWith(name))).join() === 'true,false';
+  const recolours = ({ colours }) => colours !== usual.colours;
+  // The first virtual millisecond takes a real second.
+  const isSlow = async () => {
+    await page.evaluate("document.querySelector('raft-lab').play()");
+    return await until(page, 'it plays', ({ pictures, state }) => pictures > 8 && state.time_us) < 20_000;
+  };
+  /** @type {Record<string, [string, (seen: any) => boolean | Promise<boolean>]>} */
+  const effects = {
+    moment: ['=2', ({ moment, time_us: timeUs }) => Boolean(moment) && timeUs > usual.time_us],
+    from: ['=1s&t=2s', ({ from_us: fromUs }) => fromUs === 1e6],
+    until: ['=1.5s', ({ until_us: untilUs }) => untilUs === 1.5e6],
+    speed: ['=0.001', isSlow],
+    stage: ['=rows', ({ regions }) => regions['member.1'][0] === regions['member.2'][0]],
+    disks: ['=on', adds('disk.')],
+    logs: ['', ({ regions }) => regions['member.3'][1] < usual.regions['member.3'][1] - 30],
+    settings: ['=pre_vote,latency', adds('settings.latency')],
+    theme: ['=dark', recolours],
+    ground: ['=fffdf8', recolours],
+    accent: ['=b3401a', recolours],
+  };
+  assert.deepEqual(table.join().match(/(?<=`)\w+/g), Object.keys(effects));
+  for (const [name, [value, holds]] of Object.entries(effects)) {
+    assert.ok(await holds(await look(`&${name}${value}`)), name);
+  }
+});
+
+test('says that a browser is too old for it', async ({ context, origin }) => {
+  const watched = await context();
+  // As iOS does before 16.4.
+  await watched.context.addInitScript("CSSStyleSheet = function () { throw new TypeError('Illegal constructor'); }");
+  const page = await watched.context.newPage();
+  await page.goto(`${origin}figure.html?scenario=split_brain`);
+  await page.getByText(/too old.*iOS 16\.4/).waitFor();
+  watched.complaints.length = 0; // the browser reports that error
+});
+
 test('obeys messages, and says what is wrong with them', async (tools) => {
   const { frames: [frame], sent, send, told } = await article(tools, ['scenario=first_election&ground=fffdf8']);
   const ground = () => frame.locator('.figure').evaluate((figure) => getComputedStyle(figure).backgroundColor);

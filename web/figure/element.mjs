@@ -7,7 +7,7 @@ import { formerVersion, microsecondsOf, scenarioIn } from './requests.mjs';
 import { demand, give } from '../page/instance.mjs';
 
 // Attributes that choose the scene. The program reads those of `ofQuery` from a query.
-const ofQuery = ['v', 't', 'moment', 'from', 'until', 'stage', 'logs', 'server', 'entry', 'with', 'compare',
+const ofQuery = ['v', 't', 'moment', 'from', 'until', 'stage', 'disks', 'logs', 'server', 'entry', 'with', 'compare',
   'settings', 'answer_step'];
 export const ofScene = ['scenario', 'src', 'speed', ...ofQuery];
 export const ofColours = ['theme', 'ground', 'accent'];
@@ -39,6 +39,7 @@ export function elementClass(source) {
     #watcher = new IntersectionObserver((entries) => this.#seen(entries.at(-1).isIntersecting));
     #scheme = matchMedia('(prefers-color-scheme: dark)');
     #followScheme = () => this.#quietly(this.colours(this.#colours));
+    #redraw = () => this.#stage.wake(); // WebKit has emptied the canvas of a page that Back returns to
     #visible = false;
     #turn = Promise.resolve(); // commands take turns
     #stale = true; // the attributes have not been read since they changed
@@ -73,11 +74,13 @@ export function elementClass(source) {
     connectedCallback() {
       this.#watcher.observe(this);
       this.#scheme.addEventListener('change', this.#followScheme);
+      addEventListener('pageshow', this.#redraw);
     }
 
     disconnectedCallback() {
       this.#watcher.disconnect();
       this.#scheme.removeEventListener('change', this.#followScheme);
+      removeEventListener('pageshow', this.#redraw);
       this.#seen(false);
     }
 

@@ -29,6 +29,9 @@ customElements.define('raft-lab', elementClass({
 // A frame reads no other files, so that a link cannot make it fetch them.
 const ofFrame = ofScene.filter((name) => name !== 'src');
 const figure = /** @type {any} */ (document.createElement('raft-lab'));
+if (!figure.load) { // its constructor has thrown
+  figure.append('This browser is too old for this figure. It needs Chrome 105, Firefox 110, or Safari and iOS 16.4.');
+}
 function follow() {
   const query = new URLSearchParams(location.search);
   if (location.hash.startsWith('#s=')) query.set('scenario', location.hash);

@@ -1,6 +1,7 @@
 // The canvas of a figure and the program that draws on it (web/programs/figure.cpp). It draws only while it is in sight
 // and something moves.
 
+import { pixelRatio } from '../page/pixels.mjs';
 import { Pointers } from '../page/pointers.mjs';
 import { InputQueue } from '../page/queue.mjs';
 import { demand, give, startProgram } from '../page/instance.mjs';
@@ -176,7 +177,8 @@ export class Stage {
   }
 
   #fit(width, height) {
-    const size = [width, height, Math.round(width * devicePixelRatio), Math.round(height * devicePixelRatio)];
+    const ratio = pixelRatio(this.#holder);
+    const size = [width, height, Math.round(width * ratio), Math.round(height * ratio)];
     if (this.#size === size.join()) return;
     this.#size = size.join();
     [, , this.#canvas.width, this.#canvas.height] = size;

@@ -20,6 +20,8 @@ export interface Scene {
   speed?: number | 'auto';
   /** The arrangement of the stage. Default: ring. */
   stage?: 'ring' | 'rows';
+  /** Shows each server's disk below its log, or hides the disks even when they matter. */
+  disks?: 'on' | 'off';
   /** Shows the logs below the ring. */
   logs?: boolean;
   /** Changed settings, with semicolons between them: "pre_vote=false;latency=5ms". */

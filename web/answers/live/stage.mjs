@@ -5,6 +5,7 @@ import { make } from './elements.mjs';
 
 const figurePage = new URL('../figure.html', import.meta.url); // from the bundle, in the version's folder
 const settleMs = 200; // a figure that only scrolls past is not loaded
+const patienceMs = 5000; // for a frame that stays empty
 
 /**
  * @typedef {'running' | 'stopped' | 'detour'} Phase
@@ -65,12 +66,15 @@ export class Stage {
     this.#watch(frame);
   }
 
-  // Offline, the frame gets the browser's error page, which has another origin. Firefox fires no event for that.
+  // Offline, the frame gets the browser's error page, which has another origin. Firefox fires no event for that, and
+  // WebKit leaves the frame empty. If it was only slow, #hear() brings the figure back.
   /** @param {HTMLIFrameElement} frame */
-  #watch(frame) {
+  #watch(frame, waitedMs = 0) {
     if (frame !== this.#frame || frame.className === 'ready') return;
-    if (!frame.contentDocument) this.#section.classList.remove('live');
-    else if (this.#section.classList.contains('live')) setTimeout(() => this.#watch(frame), settleMs);
+    const content = frame.contentDocument;
+    const isEmpty = content?.readyState === 'complete' && !content.querySelector('raft-lab');
+    if (!content || (isEmpty && waitedMs >= patienceMs)) this.#section.classList.remove('live');
+    if (this.#section.classList.contains('live')) setTimeout(() => this.#watch(frame, waitedMs + settleMs), settleMs);
   }
 
   // The pictures return if the figure cannot start, for example without WebGL 2.
