@@ -20,7 +20,7 @@ const wrongFirst = (round) => [...round.choice.options.filter(({ adds }) => !add
 const firstAnswersOf = (round) => [...new Set(round.choice.options.map(({ first, value }) => first ?? value))];
 const sentencesOf = ({ steps = [], then = undefined }) => [...steps, ...then?.steps ?? []].map(({ say }) => say);
 const wordsOf = (round, { first = '', value }) => (first ? [first, round.choice.second, value] : [value]);
-const phone = { viewport: { width: 390, height: 844 } };
+const phone = { viewport: { width: 390, height: 664 } };
 
 async function openStory({ context, origin }, settings = {}, anchor = '') {
   const page = await (await context({ reducedMotion: 'reduce', ...settings })).context.newPage();
@@ -256,6 +256,17 @@ test('a new reader prints the whole story, with its pictures', async (tools) => 
   assert.equal((await unfolded(page)).length, parts.length + 1);
   assert.equal(await page.locator('.option:visible:has(img)').count(),
     rounds.flatMap(({ choice }) => choice.options).length);
+  // Only Chromium knows `break-after: avoid`, so a heading must be in one block with what follows it.
+  const loose = await page.locator('.place, section > h2, section > * > h2, .question').evaluateAll((all) => all
+    .filter((one) => getComputedStyle(one.parentElement).breakInside !== 'avoid' || !one.nextElementSibling));
+  assert.equal(loose.length, 0);
+});
+
+test('the links of the sheet are large enough to hit (WCAG 2.5.8)', async (tools) => {
+  const page = await openStory(tools, {}, `#${rounds.at(-1).id}`);
+  await page.locator('.protocol a:visible').first().waitFor();
+  const heights = await page.locator('.protocol a:visible').evaluateAll((all) => all.map((one) => one.clientHeight));
+  assert.ok(Math.min(...heights) >= 24, heights.join());
 });
 
 test('a round whose figure cannot start is an essay, and the reader can read on', async (tools) => {
@@ -281,6 +292,7 @@ test('Figure 2 has its boxes and their links, and prints on one page', async ({ 
   await page.emulateMedia({ media: 'print' });
   assert.match(await page.locator('.origin:visible').innerText(), /^Raftarium\s/);
   assert.equal(await page.locator('.origin span:visible').innerText(), page.url());
+  await page.locator('.boxes').evaluate(({ style }) => (style.columns = 'auto')); // WebKit ignores them in print
   for (const format of ['A4', 'Letter']) {
     const pdf = await page.pdf({ format, path: picturePath(`figure-2-${format}.pdf`) });
     assert.equal(pdf.toString('latin1').match(/\/Type \/Page\b/g).length, 1, format);

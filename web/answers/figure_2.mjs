@@ -19,7 +19,12 @@ function boxes({ text }, addressOf, tag) {
   const all = splitBefore(text, isHeading).map(([first, ...rest]) => (isHeading(first) ?
     `<div class="box"><${tag}>${escaped(first.phrases[0].text)}</${tag}>\n${prose(rest, addressOf)}</div>` :
     prose([first, ...rest], addressOf)));
-  return `<div class="boxes">\n${all.join('\n').replaceAll('</a> <a', '</a>&nbsp;<a')}\n</div>`; // why and code
+  // WebKit ignores `columns` in print, so the boxes are also divided here, into halves with similar amounts of text.
+  const letters = (/** @type {string[]} */ some) => some.join('').replace(/<[^>]*>/g, '').length;
+  const differences = all.map((_, at) => Math.abs(letters(all.slice(0, at)) - letters(all.slice(at))));
+  const middle = differences.indexOf(Math.min(...differences));
+  const halves = [all.slice(0, middle), all.slice(middle)].map((half) => `<div>\n${half.join('\n')}\n</div>`);
+  return `<div class="boxes">${halves.join('').replaceAll('</a> <a', '</a>&nbsp;<a')}</div>`; // why and code
 }
 
 /**

@@ -59,6 +59,10 @@ function blocks(paragraphs, addressOf) {
   }).join('\n');
 }
 
+// Keeps a heading on the printed page of what follows it. Firefox and WebKit ignore `break-after: avoid`.
+export const together = (/** @type {(string | false)[]} */ ...parts) =>
+  `<div class="together">${parts.filter(Boolean).join('\n')}</div>`;
+
 // Writes the outlines of viz/video/vectors.cpp as steps in tenths of a pixel, which takes far fewer digits.
 export const compactSvg = (/** @type {string} */ svg) => svg.replace(/ d="M([^"]*)Z"/g, (_, outlines) => {
   const relative = outlines.split('ZM').map((outline) => {

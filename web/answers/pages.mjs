@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { bundle } from '../scripts/esbuild.mjs';
 import { findAnswer, linkAddress, questionLink, questionLinks, readCourse, sourcePath } from './course.mjs';
 import { figure2Boxes, figure2Id, figure2Page } from './figure_2.mjs';
-import { compactSvg, escaped, figureOf, picturePath, plain, prose, stepPictures } from './html.mjs';
+import { compactSvg, escaped, figureOf, picturePath, plain, prose, stepPictures, together } from './html.mjs';
 import { wholePage } from './layout.mjs';
 import { storyPage } from './story.mjs';
 
@@ -39,8 +39,8 @@ function answerSection(course, answer, root) {
     answer.code && `<a href="${laboratory}&amp;code">Show the code</a>`].filter(Boolean);
   return [`<section id="${answer.id}">`,
     ...answer.former_ids.map((id) => `<span id="${id}"></span>`),
-    `<h2><a href="#${answer.id}">${escaped(answer.question)}</a></h2>`,
-    `<p class="lead">${escaped(answer.lead)}</p>`,
+    together(`<h2><a href="#${answer.id}">${escaped(answer.question)}</a></h2>`,
+      `<p class="lead">${escaped(answer.lead)}</p>`),
     answer.run && figureOf(answer.run, stepPictures(answer.id, answer.run, root)),
     answer.id === figure2Id ? figure2Boxes(answer, addressOf, root) : prose(answer.text, addressOf),
     answer.rule && `<p class="rule"><b>The rule</b> ${escaped(answer.rule)}</p>`,

@@ -2,7 +2,7 @@
 
 import { findAnswer, linkAddress, questionLinks } from './course.mjs';
 import { figure2Boxes, figure2Id } from './figure_2.mjs';
-import { escaped, figureOf, pictureList, plain, prose, splitBefore } from './html.mjs';
+import { escaped, figureOf, pictureList, plain, prose, splitBefore, together } from './html.mjs';
 import { wholePage } from './layout.mjs';
 
 /**
@@ -40,16 +40,16 @@ function essay({ id, run, round }) {
   const isRight = (/** @type {number[]} */ [first]) => run.variants[first].name === round.right;
   const options = splitBefore([...run.variants.keys()].filter((number) => number !== run.usual),
     (number) => !run.variants[number].is_sequel).sort((one, other) => Number(isRight(one)) - Number(isRight(other)));
-  return [`<div class="steps">${pictures(run.usual)}`,
-    run.has_choice && `<h3 class="question">${escaped(run.control)}</h3>`,
-    ...options.map((option) => {
-      const variant = run.variants[option[0]];
-      const { verdict, shared } = variant;
-      return `<div class="option ${isRight(option) ? 'right' : 'wrong'}"><h4>${wordsOf(run, variant)}</h4>
+  const [firstOption, ...otherOptions] = options.map((option) => {
+    const variant = run.variants[option[0]];
+    const { verdict, shared } = variant;
+    return `<div class="option ${isRight(option) ? 'right' : 'wrong'}"><h4>${wordsOf(run, variant)}</h4>
 ${shared ? `<p class="note">The run is the same up to step ${shared}.</p>` : ''}
 ${option.map(pictures).join('\n<p class="note">Another run with the same rule:</p>\n')}
 <p class="verdict">${isRight(option) ? '' : 'This fails: '}${escaped(verdict)}</p></div>`;
-    }),
+  });
+  return [`<div class="steps">${pictures(run.usual)}`,
+    together(run.has_choice && `<h3 class="question">${escaped(run.control)}</h3>`, firstOption), ...otherOptions,
     run.has_choice && sheet('added', round.added), '</div>'].filter(Boolean).join('\n');
 }
 
@@ -92,9 +92,9 @@ export function storyPage(course) {
   };
   const sections = answers.map((answer, at) => [
     `<section id="${answer.id}"${answer.run?.has_choice ? ' class="round"' : ''}>`,
-    answer.round?.place && `<p class="place">${answer.round.place}</p>`,
-    `<h2><a href="#${answer.id}">${escaped(answer.question)}</a></h2>`,
-    `<p class="lead">${escaped(answer.lead)}</p>`,
+    together(answer.round?.place && `<p class="place">${answer.round.place}</p>`,
+      `<h2><a href="#${answer.id}">${escaped(answer.question)}</a></h2>`,
+      `<p class="lead">${escaped(answer.lead)}</p>`),
     answer.id === figure2Id ? figure2Boxes(answer, addressOf, root) : prose(answer.text, addressOf),
     ...answer.round ? roundParts(course, answer, answers[at + 1]) : [],
     '</section>'].filter(Boolean).join('\n'));
