@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
+import { zip } from '../../web/page/export/zip.mjs';
 import { until } from './figures.mjs';
 import { picturePath, suite } from './suite.mjs';
 
@@ -131,4 +132,28 @@ test('an answer is saved as this step, or as one archive with an image for each 
   const list = 'import sys, zipfile; z = zipfile.ZipFile(sys.argv[1]); print(*filter(z.read, z.namelist()))';
   assert.equal(execFileSync('python3', ['-c', list, await files[1].path()], { encoding: 'utf8' }).trim(),
     [1, 2, 3, 4, 5].map((step) => `longest-log-${step}.svg`).join(' '));
+});
+
+test('a zip is from Unix, so that unzip keeps names that are not ASCII', async () => {
+  const input = Buffer.from(await (await zip([{ name: 'Woche_ü-1.svg', content: 'x' }])).arrayBuffer());
+  const list = 'import io, sys, zipfile; [e] = zipfile.ZipFile(io.BytesIO(sys.stdin.buffer.read())).infolist(); ' +
+    'print(ascii(e.filename), e.create_system, oct(e.external_attr >> 16))';
+  assert.equal(execFileSync('python3', ['-c', list], { input, encoding: 'utf8' }), "'Woche_\\xfc-1.svg' 3 0o100644\n");
+});
+
+test('a download can wait for the user, and a browser without WebM is not told to use HTTPS', async ({ open }) => {
+  const lab = await open('?scenario=first_election&paused');
+  const { page } = lab;
+  await page.evaluate('delete window.VideoEncoder; URL.revokeObjectURL = () => (window.revoked = true)');
+  await lab.click('share');
+  await Promise.all([page.waitForEvent('download'), lab.click('share.svg')]);
+  const waited = page.waitForTimeout(2000);
+  await lab.click('share');
+  await lab.click('share.film');
+  const dialog = page.getByRole('dialog', { name: 'Image or video' });
+  await dialog.locator('[name=format]').selectOption('webm');
+  await dialog.getByRole('button', { name: 'Save' }).click();
+  await dialog.getByText('This browser cannot encode WebM. Choose GIF instead.').waitFor();
+  await waited;
+  assert.equal(await page.evaluate('window.revoked'), undefined);
 });

@@ -147,6 +147,6 @@ export function download(name, text) {
   anchor.href = URL.createObjectURL(new Blob([text], { type }));
   anchor.download = name;
   anchor.click();
-  // The browser needs the address until it has handled the click.
-  setTimeout(() => URL.revokeObjectURL(anchor.href), 1000);
+  // The browser needs the address until the download begins, and iOS asks the user first.
+  setTimeout(() => URL.revokeObjectURL(anchor.href), 60_000);
 }

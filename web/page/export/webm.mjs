@@ -58,7 +58,8 @@ export async function encodeWebm(canvas, { frames, rate, show, progress }) {
   const { width, height } = canvas;
   const settings = { codec: 'vp8', width, height, framerate: rate, bitrate: width * height * 8 };
   if (!window.VideoEncoder || !(await VideoEncoder.isConfigSupported(settings)).supported) {
-    throw new Error('This browser cannot encode WebM here. WebM export needs an HTTPS address. Choose GIF instead.');
+    const why = isSecureContext ? 'This browser cannot encode WebM.' : 'WebM export needs an HTTPS address.';
+    throw new Error(`${why} Choose GIF instead.`);
   }
   const encoded = [];
   let failure;

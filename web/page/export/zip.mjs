@@ -20,6 +20,8 @@ const u32 = (/** @type {number[]} */ ...values) => values.flatMap((value) => u16
  */
 export async function zip(files) {
   const [version, utf8Names, uncompressed] = [20, 0x800, 0];
+  // Info-ZIP's unzip converts names from a DOS code page, despite `utf8Names`, unless Unix has made the archive.
+  const [madeByUnix, fileMode] = [0x300, 0o100644];
   const now = new Date();
   const time = (now.getHours() << 11) | (now.getMinutes() << 5);
   const date = ((now.getFullYear() - 1980) << 9) | ((now.getMonth() + 1) << 5) | now.getDate();
@@ -32,7 +34,8 @@ export async function zip(files) {
     const fields = [...u16(version, utf8Names, uncompressed, time, date),
       ...u32(crc32(bytes), bytes.length, bytes.length), ...u16(path.length, 0)];
     const header = Uint8Array.of(...u32(0x04034b50), ...fields, ...path);
-    directory.push(...u32(0x02014b50), ...u16(version), ...fields, ...u16(0, 0, 0), ...u32(0, offset), ...path);
+    directory.push(...u32(0x02014b50), ...u16(madeByUnix | version), ...fields, ...u16(0, 0, 0),
+      ...u32(fileMode << 16, offset), ...path);
     entries.push(header, bytes);
     offset += header.length + bytes.length;
   }
