@@ -21,7 +21,7 @@ packages_full="$packages_tests $packages_visit $packages_manual $packages_window
   clang-format-14| flake8 mypy shellcheck
   clang-tidy-14|clang-tidy xvfb xdotool imagemagick libgl1-mesa-dri libegl-mesa0 nginx-light firefox-esr| etcd-server|
   etcd-client| dbus-daemon|dbus python3-jeepney x11-utils desktop-file-utils fonts-wqy-microhei
-  apache2-bin iproute2 parallel rsync ccache strace curl"
+  apache2-bin iproute2 parallel rsync ccache strace curl webkit2gtk-driver|"
 
 # packages_of PRESET: prints them in one line.
 packages_of() {
@@ -91,6 +91,7 @@ other_names="
   iproute2                    iproute                      iproute2            -
   chromium                    chromium                     chromium            -
   firefox-esr                 firefox                      firefox             -
+  webkit2gtk-driver           -                            -                   -
   etcd-server                 etcd                         -                   -
   etcd-client                 etcd                         -                   -
   wine64                      wine                         wine                -

@@ -81,7 +81,7 @@ test('a teacher\'s set is one link, and is there again after a reload', async ({
   await teacher.page.waitForSelector('#share-why >> text=It works only on this computer');
   await sheet(teacher, 'the assignment').waitFor();
 
-  const student = await open(link, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  const student = await open(link, { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
   const tasks = await student.until('the tasks', ({ regions }) => regions['lesson.elections'] &&
     Object.keys(regions).filter((region) => /^(lesson|exercise|scenario)\./.test(region)).length);
   assert.equal(tasks, 2);
@@ -108,7 +108,7 @@ test('a teacher\'s own exercise is dropped, and its link opens it anywhere', asy
   await teacher.page.setInputFiles('#files', fileURLToPath(new URL('../grading/files/canvas.csv', import.meta.url)));
   assert.ok((await teacher.page.inputValue('#grading-set')).endsWith(link), 'the grader knows the exercise');
 
-  const student = await open(link, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  const student = await open(link, { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
   await student.until('who it is', ({ regions }) => regions['hand_in.student']);
   await student.tap('hand_in.nobody');
   await student.until('it is open', ({ view }) => view.card?.title === 'Who can count to four?' && !view.popup);

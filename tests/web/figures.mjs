@@ -51,7 +51,7 @@ export async function steerChapter(page) {
 export async function pictureChapter(browser, origin, title) {
   for (const width of [1280, 390]) {
     const colorScheme = width > 600 ? 'light' : 'dark';
-    const page = await browser.newPage({ viewport: { width, height: 844 }, colorScheme });
+    const page = await browser.newPage({ viewport: { width, height: 664 }, colorScheme });
     await page.goto(`${origin}answers/safe_writes.html`);
     for (const id of await page.locator('section:has(figure)').evaluateAll((all) => all.map((one) => one.id))) {
       const frame = await figureOf(page, id);

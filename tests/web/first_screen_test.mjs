@@ -18,7 +18,7 @@ const obstacles = {
   },
   'without JavaScript': { settings: { javaScriptEnabled: false }, says: 'Please turn JavaScript on' },
 };
-const screens = [[1280, 800, 'dark'], [1366, 650, 'light'], [390, 844, 'dark']];
+const screens = [[1280, 800, 'dark'], [1366, 650, 'light'], [390, 664, 'dark']];
 
 for (const [when, obstacle] of Object.entries(obstacles)) {
   test(`${when}, it has a description, a picture and a link to the chapters`, async ({ context, origin, picture }) => {

@@ -49,7 +49,7 @@ test('a recording of a program opens at its verdict, and steps back', async ({ o
 
 test('on a phone, compressed, by the menu', async ({ open, picture }) => {
   const lab = await open('?t=600000&paused', {
-    viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true,
+    viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true,
   });
   const choosing = lab.page.waitForEvent('filechooser');
   await lab.tap('more');

@@ -16,7 +16,7 @@ const test = suite('manual');
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const phone = { viewport: { width: 390, height: 844 }, colorScheme: 'light' };
+const phone = { viewport: { width: 390, height: 664 }, colorScheme: 'light' };
 const helpTopics = [...readFileSync(join(root, 'viz/panels/dialogs/manual_links.h'), 'utf8')
   .matchAll(/ManualTopic k\w+\{"[^"]+", "([^"]+)"\}/g)].map((match) => match[1]);
 const pagesIn = (manual) => filesIn(manual).filter((path) => path.endsWith('.html'));
@@ -74,7 +74,7 @@ test('its pages fit a phone, show their pictures and pass axe', served(async ({ 
       [...document.images].filter((image) => image.naturalWidth === 0).map((image) => image.src)]);
     assert.deepEqual(widthAndBrokenImages, [390, []], address);
   }
-  for (const [width, height, colorScheme] of [[390, 844, 'light'], [1280, 800, 'dark']]) {
+  for (const [width, height, colorScheme] of [[390, 664, 'light'], [1280, 800, 'dark']]) {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
     await page.goto(`${url}manual/authors/figures.html`);

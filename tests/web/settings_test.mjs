@@ -6,7 +6,7 @@ import { suite } from './suite.mjs';
 const test = suite('settings');
 
 const laptop = { viewport: { width: 1280, height: 800 } };
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 
 async function keepPicture(tools, page, file) {
   await page.settled();

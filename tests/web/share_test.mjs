@@ -8,7 +8,7 @@ import { suite } from './suite.mjs';
 
 const test = suite('share');
 
-const telephone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const telephone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 
 // Imitates Safari's clipboard, which can be written only within the user's input event.
 function onlyWithinAnEvent() {

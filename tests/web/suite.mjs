@@ -84,7 +84,7 @@ async function withFixtures(t, body) {
   const picture = ({ page }, name) => sharp && page.screenshot({ path: picturePath(`${name}.png`) });
 
   try {
-    await body({ browser, folder, origin: url, context, lab, open, picture });
+    await body({ browser, folder, origin: url, context, lab, open, picture, t });
   } catch (error) {
     // CI must not lose these tests unnoticed.
     if (!(error instanceof NoBrowser) || process.env.RAFTARIUM_STRICT) throw error;

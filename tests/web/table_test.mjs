@@ -52,7 +52,7 @@ test('a link survives a reload, and three clicks make an exercise of it', async 
 });
 
 test('on a phone, terms are typed with the keypad', async ({ open, picture }) => {
-  const lab = await open('?logs=1.1-1-1', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  const lab = await open('?logs=1.1-1-1', { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
   await lab.tap('table.cell.2.2');
   await lab.tap('table.key.2');
   await addressIs(lab, '?logs=1.1-1.2-1');

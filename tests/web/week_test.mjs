@@ -10,7 +10,7 @@ import { cli, suite } from './suite.mjs';
 
 const test = suite('week', { timeout: 400_000 });
 
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const scenario = JSON.stringify({ raftarium: 8, title: 'Monday', description: 'Watch who votes.', duration: '150ms',
   cluster: { members: 3, dialect: 'paper' }, actions: [{ at: '20ms', do: 'timeout', node: 'S1' }],
   moments: [{ at: '100ms', name: 'Stop and think', say: 'Who voted for S1?' }] });
