@@ -192,7 +192,7 @@ TEST_SUITE("listing") {
   TEST_CASE("a round lists no callout that its stage leaves out") {
     Asker student("?answer=invent-commit&moves=");
     student.push("card.show");
-    for (int frames = 0; student.card().turn; ++frames) {
+    for (int frames = 0; student.card().puzzle; ++frames) {
       REQUIRE(frames < 400);
       REQUIRE(student.read(Area::Stage).find("changed rule") == std::string::npos);
       student.draw(1, 0.25);
@@ -215,7 +215,7 @@ TEST_SUITE("listing") {
     };
     EXPECT(student.element(ListedRole::Heading, student.card().title) != nullptr);
     student.key(ImGuiKey_Tab);
-    for (int presses = 0; presses < 9 && !student.card().turn; ++presses) {
+    for (int presses = 0; presses < 9 && !student.card().puzzle; ++presses) {
       REQUIRE(student.view("focus") == "card.next");
       student.key(ImGuiKey_Enter);
       student.watch_step();
