@@ -210,7 +210,9 @@ std::optional<Question> write_after_crash(const Asker& asker) {
   for (const raft::NodeId node : asker.running()) {
     if (node == leader) continue;
     Trial trial = start;
-    if (!trial.wins(node)) continue;
+    const bool wins = trial.wins(node);
+    if (trial.has_lost_server()) return std::nullopt;
+    if (!wins) continue;
     question.shows = trial.demonstration();
     (term_at(asker.world, node, index) == term ? with : without).push_back(node);
   }

@@ -110,7 +110,9 @@ std::optional<Question> next_leader(const Asker& asker) {
     if (node == leader) continue;
     running.push_back(node);
     Trial trial = start;
-    if (trial.wins(node)) {
+    const bool wins = trial.wins(node);
+    if (trial.has_lost_server()) return std::nullopt;
+    if (wins) {
       winners.push_back(node);
       question.because +=
           asker.world.name(node) + " won a trial election: " + log_end(asker.world, node) + ". ";

@@ -61,6 +61,12 @@ void Trial::filter(const Carries& carries) {
 bool Trial::run(sim::TimeUs most_us, const Done& done, const Carries& carries) {
   const sim::TimeUs end_us = world_.now_us() + most_us;
   sim::TimeUs last_event_us = world_.now_us();
+  const std::vector<raft::NodeId> servers = world_.members();
+  const auto count_running = [&] {
+    return std::count_if(servers.begin(), servers.end(),
+                         [&](raft::NodeId id) { return world_.process(id) == sim::ProcessState::Running; });
+  };
+  const auto running = count_running();
   while (!done(world_)) {
     if (world_.next_due_us() > end_us) {
       // Stop after the last event, so that the time alone identifies this position.
@@ -70,6 +76,7 @@ bool Trial::run(sim::TimeUs most_us, const Done& done, const Carries& carries) {
     world_.step();
     if (world_.events().empty()) continue;
     last_event_us = world_.now_us();
+    has_lost_server_ = has_lost_server_ || count_running() < running;
     filter(carries);
   }
   return true;

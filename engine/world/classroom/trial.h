@@ -53,6 +53,9 @@ class Trial {
   // of its election arrive. Retries a few times, because its term may be behind. REQUIRES: `node` runs.
   bool wins(raft::NodeId node);
 
+  // Whether a fault of the scenario has stopped a server meanwhile. An election that is then lost says nothing of logs.
+  bool has_lost_server() const { return has_lost_server_; }
+
   Demonstration demonstration() const;
 
  private:
@@ -60,6 +63,7 @@ class Trial {
 
   sim::World world_;
   std::vector<Demonstration::Act> acts_;
+  bool has_lost_server_ = false;
   std::uint64_t seen_ = 0;  // id of the last message that was filtered
 };
 

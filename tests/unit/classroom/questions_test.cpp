@@ -330,6 +330,19 @@ TEST_CASE("The same moment and seed give the same question") {
   EXPECT(kinds.size() >= kAlwaysThere);
 }
 
+TEST_CASE("Nobody is said to lose an election because the scenario is about to crash it") {
+  for (const bool crashes : {false, true}) {
+    const std::string crash = crashes ? R"(, {"at": "501ms", "do": "crash", "node": "S2"})" : "";
+    lab::Timeline timeline(
+        lab::parse_scenario("soon", R"({"raftarium": 8, "title": "Soon", "duration": "1s",
+        "cluster": {"members": 5}, "actions": [{"at": "0s", "do": "timeout", "node": "S1"})" +
+                                        crash + "]}")
+            .value());
+    timeline.run_until(500'000);
+    EXPECT(ask(timeline.world(), QuestionKind::NextLeader, 1).has_value() == !crashes);
+  }
+}
+
 TEST_CASE("Every question can be asked while random faults stop servers") {
   lab::Timeline timeline(built_in_scenario("nemesis").value());
   for (const sim::TimeUs time_us : {1'600'000, 3'200'000, 5'600'000}) {
