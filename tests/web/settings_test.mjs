@@ -47,6 +47,6 @@ test('the returning server with and without PreVote, on a laptop and on a phone'
   await keepPicture(tools, wide, 'side_by_side_wide');
 
   const narrow = await lab(await context(phone), origin, `${query}&compare=pre_vote%3Dtrue`);
-  await narrow.until('stacked runs', ({ regions }) => regions['b.stage']?.[1] > regions.stage[1]);
+  await narrow.until('runs side by side', ({ regions }) => regions['b.stage']?.[0] > regions.stage[0]);
   await keepPicture(tools, narrow, 'side_by_side_narrow');
 });
