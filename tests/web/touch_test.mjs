@@ -112,7 +112,7 @@ test('two fingers enlarge the page, and make it small again', async ({ open }) =
   const touch = await fingers(lab);
   const pinch = async (...distances) => {
     for (const [at, by] of distances.entries()) {
-      await touch(at === 0 ? 'touchStart' : 'touchMove', { x: 150 - by, y: 200, id: 0 }, { x: 150 + by, y: 200, id: 1 });
+      await touch(at === 0 ? 'touchStart' : 'touchMove', ...[-by, by].map((x, id) => ({ x: 150 + x, y: 200, id })));
     }
     await touch('touchEnd');
   };

@@ -1,5 +1,6 @@
 // WebKitGTK, which has Safari's layout, JavaScript and WebAssembly, on a virtual screen. Playwright needs a patched
-// WebKit, so this speaks WebDriver (https://w3.org/TR/webdriver2), and offers the part of Playwright's Page that Lab uses.
+// WebKit, so this speaks WebDriver (https://w3.org/TR/webdriver2), and offers the part of Playwright's Page that
+// Lab uses.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
