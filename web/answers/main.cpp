@@ -7,6 +7,7 @@
 
 #include "base/check.h"
 #include "classroom/answer_moves.h"
+#include "classroom/answer_position.h"
 #include "classroom/answer_run.h"
 #include "classroom/answers.h"
 #include "classroom/course.h"
