@@ -20,7 +20,11 @@ class SubmissionActivity : public FreePlay {
       : FreePlay(bench), exercises_(std::move(exercises)), all_(std::move(all)) {}
 
   void begin() override;
-  void leave() override { navigator().leave_activity(false); }
+  // The run becomes a session of its own, or a reload would open the submission again.
+  void leave() override {
+    navigator().leave_activity(true);
+    bench().note_change();
+  }
   void choose(std::size_t submission) override;
   void ask() override {}
   bool allows_edits() const override { return false; }

@@ -75,6 +75,19 @@ TEST_SUITE("anything") {
     }
   }
 
+  TEST_CASE("the gestures of known faults pass") {
+    for (
+        const char* line :
+        {"load ?gallery | drop tests/released/eighth/submission.json | press card.leave | reload",
+         "load ?answer=invent-attack&step=3 | press card.next | press card.next | press answer.laboratory | "
+         "press answer.watch",
+         "load ?answer=invent-terms&challenge&position=5",
+         "prefer screen-reader | load ?answer=invent-copies&position=2 | press network | press menu.put | undo-redo"}) {
+      BrowserTab tab({});
+      for (const Gesture& gesture : gestures_in(line)) REQUIRE_MESSAGE(perform(gesture, tab) == "", line);
+    }
+  }
+
   TEST_CASE("a failure is shrunk to the gestures that cause it") {
     // No number of frames: the child ends with an exception.
     const VisitResult failed =
