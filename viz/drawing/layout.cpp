@@ -193,14 +193,17 @@ Layout lying(Vec2 window, float card, const Sight& sight) {
 
 // Puts the card in place of the panels below the stage. The stage stays in sight, so a long card has to be scrolled.
 // The logs stay too, unless the window is so low that the card could not be read.
-void place_card(Layout& out, Rect& rest, float card, const Sight& sight) {
+void place_card(Layout& out, Rect& rest, float card, Sight& sight) {
   if (!(sight.dock && sight.dock_open) && !sight.needs_side()) {
     const float most = std::max(kLeastCard, std::floor(rest.h * (sight.game ? 0.56F : 0.42F)));
-    // A longer card grows as far as the stage keeps its least height.
-    const float limit = std::max(most, rest.h - kLeastStage - (sight.dock ? 2.0F : 1.0F) * kTransport);
-    out.card = rest.cut_bottom(std::clamp(card, sight.fixed_card ? most : 0.0F, limit));
     const bool has_transport = sight.fixed_card ? sight.playback : !sight.still;
-    if (sight.dock && rest.h >= kLeastStage + 2 * kTransport) out.tabs = rest.cut_bottom(kTouchTarget);
+    // A longer card grows as far as the stage keeps its least height.
+    const bool asks = sight.fixed_card && sight.still && !has_transport;  // so its answers get that room
+    const float bars = (sight.dock ? kTransport : 0) + (asks ? 0 : kTransport);
+    const float limit = std::max(most, rest.h - kLeastStage - bars);
+    out.card = rest.cut_bottom(std::clamp(card, sight.fixed_card ? most : 0.0F, limit));
+    // On a low phone the stage makes room for the tabs, which are the only way to the logs.
+    if (sight.dock && rest.h >= kLeastStage + kTransport) out.tabs = rest.cut_bottom(kTouchTarget);
     // A lesson's card has the room of the timeline, which carries the clock.
     if (sight.timeline && has_transport && !sight.fixed_card &&
         rest.h - kTransport - kLowTimeline >= kMinStageAboveTimeline)
@@ -217,10 +220,14 @@ void place_card(Layout& out, Rect& rest, float card, const Sight& sight) {
   const float stage = std::min(between(kLeastStages.at(static_cast<std::size_t>(servers) - 1),
                                        kUsualStage + kForEachServer * servers),
                                rest.h - kTransport - kLeastCard);
-  const float logs = kTouchTarget + between(kLeastLogs + kForEachLog * std::max(servers, 3.0F), kUsualLogs);
+  float logs = kTouchTarget + between(kLeastLogs + kForEachLog * std::max(servers, 3.0F), kUsualLogs);
   // Reserves the transport's room even while it is hidden: it returns with an answer, and must not cover anything
   // then.
   const float room = rest.h - kTransport - stage;
+  // The logs of a lesson or an exercise rather lose their tabs than their place.
+  if (sight.fixed_card && !sight.needs_side() && room - logs < std::min(card, kLeastCard))
+    sight.dock_tabs = false;
+  if (!sight.dock_tabs) logs = std::clamp(room - kLeastCard, logs - kTouchTarget, logs);
   const float dock = sight.needs_side() ? std::max(logs, room - kLeastCard) : logs;
   const bool docked = (sight.dock || sight.needs_side()) && room - logs >= std::min(card, kLeastCard);
   const float transport = sight.still ? 0 : kTransport;
@@ -245,7 +252,7 @@ Layout stage_in_tab(Vec2 window, const Sight& sight) {
   return out;
 }
 
-Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
+Layout narrow(Vec2 window, bool dock_high, float card, Sight sight) {
   if (sight.texts_first()) return stage_in_tab(window, sight);
   if (lies(window)) return lying(window, card, sight);
   Layout out;
@@ -433,7 +440,10 @@ float caption_height(const Rect& area) {
 Layout compute_layout(Vec2 window, bool dock_high, float card, const Sight& sight) {
   const auto with_caption = [&](Layout layout) {
     const float height = caption_height(layout.stage);
-    if (sight.caption && !layout.stage.empty())
+    // On a low phone, the tabs of an exercise take its room.
+    const bool gives_way = layout.narrow && sight.fixed_card && !layout.tabs.empty() &&
+                           layout.dock.empty() && layout.stage.h < kLeastStage;
+    if (sight.caption && !layout.stage.empty() && !gives_way)
       layout.caption =
           layout.stage.cut_bottom(sight.step_bar && height > 60 ? sentence_height(window) : height);
     return layout;

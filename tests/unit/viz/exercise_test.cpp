@@ -149,7 +149,7 @@ TEST_SUITE("exercises on the screen") {
     for (const classroom::Exercise& exercise : classroom::exercises()) {
       if (!exercise.level.empty()) continue;  // its card has the log, see game_test.cpp
       CAPTURE(exercise.name);
-      Screen student({390, 844});
+      Screen student({390, 664});
       REQUIRE(student.app().open_exercise(exercise.name).ok());
       student.draw(3);
       EXPECT(student.has("tab.logs") == (exercise.kind() != classroom::ExerciseKind::Predict));
@@ -157,6 +157,8 @@ TEST_SUITE("exercises on the screen") {
       if (!student.frame().cluster->logs.empty())
         EXPECT(student.words_in("panel.dock").find("S1\n") != std::string::npos);
       for (int i = 0; i < 5 && student.has("card.more"); ++i) student.click("card.more");
+      // Above the field for a rule, each tap brings only a line.
+      if (!exercise.repair.empty()) student.wheel(-1'000);
       EXPECT_FALSE(student.has("card.more"));
       if (!exercise.goals.empty()) continue;  // its question comes after the goals
       const std::string last = exercise.repair.empty()

@@ -550,6 +550,17 @@ The end.
     }
   }
 
+  TEST_CASE("on a low phone the first question needs no scrolling, and Figure 7 has its logs") {
+    Screen student({390, 664});
+    REQUIRE(student.app().open_link("?lesson=first_steps&step=4").ok());
+    student.draw(3);
+    EXPECT(student.region("card.choice.1").h >= kTouchTarget);
+    EXPECT_FALSE(student.has("card.more"));
+    REQUIRE(student.app().open_lesson("figure_7").ok());
+    student.draw(3);
+    EXPECT(student.words_in("panel.dock").find("S7\n") != std::string::npos);
+  }
+
   TEST_CASE("on a phone a question keeps its subject and all answers in sight") {
     std::size_t at = 0;
     std::size_t asked = 0;
