@@ -320,7 +320,8 @@ void draw_scrolled_body(const Card& card, CommandSink& commands, Ui& ui, const R
   // Made before the text below it, so that it gets the pointer. It scrolls by nearly the visible height.
   ui.set_each_alone(false);
   if (goes_on) {
-    if (ui.item("card.more", more).clicked)
+    const float reach = ui.narrow() ? kTouchTarget : kMore;
+    if (ui.item("card.more", {more.x, more.bottom() - reach, more.w, reach}).clicked)
       ImGui::SetScrollY(ImGui::GetScrollY() + (child.h - kMore) * 0.9F);
     ui.listed().role = Listed::Role::None;  // the listing has the whole text anyway
   }
