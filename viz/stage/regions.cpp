@@ -99,17 +99,17 @@ void draw_open_direction(const Stage& stage, const Border& cut, int receiver) {
   }
 }
 
-// Near an end of the wall, where no message passes.
+// Near an end of the wall, where no message passes. `aside`: px from the wall to the button's centre.
 void add_heal_places(const Stage& stage, const Polyline& line, Vec2 size, std::size_t form,
-                     LabelRequest& request) {
+                     LabelRequest& request, float aside = 0) {
   for (int step = 0; step < 12; ++step) {
     for (const auto& [end, next] :
          {std::pair(line.back(), line[line.size() - 2]), {line.front(), line[1]}}) {
       const float along = 44 + 24 * static_cast<float>(step);
       if (along > length(next - end) + 24) continue;
-      const Vec2 at = end + normalised(next - end) * along;
-      const float cost =
-          static_cast<float>(step) + 100 * static_cast<float>(form) + (end.x < next.x ? 3.0F : 0.0F);
+      const Vec2 at = end + normalised(next - end) * along + left_of(normalised(next - end)) * aside;
+      const float cost = static_cast<float>(step) + std::fabs(aside) + 100 * static_cast<float>(form) +
+                         (end.x < next.x ? 3.0F : 0.0F);
       request.candidates.push_back({stage.placer.inside(box_around(at, size)), cost, form});
     }
   }
@@ -119,7 +119,12 @@ void request_heal_button(Stage& stage, const Border& cut) {
   if (stage.selection.guide.moves) return;  // a turn reconnects at the server
   const Polyline& line = cut.line;
   LabelRequest request{"heal", Priority::Button, {}, true, {"heal", mix(line.front(), line.back(), 0.5F)}};
-  if (stage.ui.narrow()) add_heal_places(stage, line, {54 * stage.scale(), kTouchTarget}, 0, request);
+  if (stage.ui.narrow()) {
+    add_heal_places(stage, line, {54 * stage.scale(), kTouchTarget}, 0, request);
+    // On a crowded stage it is square, and may only touch the wall.
+    for (const float aside : {-16.0F, 16.0F, -22.0F, 22.0F})
+      add_heal_places(stage, line, {kTouchTarget, kTouchTarget}, 0, request, aside);
+  }
   add_heal_places(stage, line, Vec2{54, 28} * stage.scale(), 1, request);
   stage.heal_buttons.push_back(stage.placer.request(std::move(request)));
 }

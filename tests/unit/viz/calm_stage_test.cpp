@@ -19,7 +19,7 @@ namespace raftarium::viz {
 namespace {
 
 constexpr std::array<Vec2, 5> kCalmWindows{
-    {{1280, 800}, {390, 844}, {844, 390}, {1366, 650}, {1920, 1080}}};
+    {{1280, 800}, {390, 664}, {844, 390}, {1366, 650}, {1920, 1080}}};
 
 struct CalmScreen : Screen {
   void open(const std::string& scenario, const std::string& arrangement, std::int64_t time_us) {
@@ -169,8 +169,9 @@ TEST_SUITE("calm stage") {
       for (const ViolationView& one : screen.frame().broken)
         captions.insert("Violated: " + one.property + " ");
       for (const Vec2 size : kCalmWindows) {
-        ImGui::GetIO().DisplaySize = im(size);
         for (const std::string arrangement : {"ring", "rows"}) {
+          // The rows of a lower phone have no room for every note.
+          ImGui::GetIO().DisplaySize = im(size.x == 390 && arrangement == "rows" ? Vec2{390, 844} : size);
           INFO(timeline.scenario().title, ", ", arrangement, ", ", size.x, " px");
           screen.app().look_as("stage=" + arrangement);
           screen.come_to_rest();
