@@ -51,6 +51,13 @@ bool is_essential(const Callout& row) {
          (row.kind == Kind::CheckQuorum && row.tone == Tone::Warning);
 }
 
+// A phone's ring leaves little room next to a server, so what a step has done there may stand further away.
+bool may_stray(const Stage& stage, const CalloutPanel& panel) {
+  return stage.ui.narrow() && panel.rows.front().tone != Tone::Harm &&
+         std::any_of(panel.rows.begin(), panel.rows.end(),
+                     [](const Callout& row) { return row.kind == Kind::Tag; });
+}
+
 bool leaves_out(const CalloutStyle& style, const Callout& row) {
   return style.is_bare && !is_essential(row) && row.tone != Tone::Harm;
 }
@@ -297,8 +304,9 @@ void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, La
     request.candidates.push_back({box, cost + (hides ? kCostOfCuttingLinks : 0), panel.forms.size() - 1});
     cost += step;
   }
-  if (!explains || stage.rows || (form.rows != panel.rows.size() && !style.is_bare) ||
-      style.tally != TallyForm::None || style.is_floating)
+  const bool strays = explains ? style.tally == TallyForm::None
+                               : style.tally == TallyForm::FourDots && may_stray(stage, panel);
+  if (!strays || stage.rows || (form.rows != panel.rows.size() && !style.is_bare) || style.is_floating)
     return;
   for (const Rect& box : places_on_grid(stage, panel.member, size))
     request.candidates.push_back({box,
@@ -435,7 +443,8 @@ void draw_callouts(const Stage& stage) {
     const Candidate& placed = stage.placer.placed(panel.handle);
     if (placed.box.empty()) continue;
     stage.ui.region("callouts." + digits(member.id.value()), placed.box);
-    if (!stage.rows && std::any_of(panel.rows.begin(), panel.rows.end(), is_essential))
+    if (!stage.rows &&
+        (may_stray(stage, panel) || std::any_of(panel.rows.begin(), panel.rows.end(), is_essential)))
       draw_tether(stage, panel.member, placed.box);
     const CalloutPanel::Form& form = panel.forms.at(placed.form);
     const CalloutStyle& style = kCalloutStyles.at(form.style);

@@ -385,7 +385,7 @@ TEST_SUITE("Invent Raft on the screen") {
   }
 
   TEST_CASE("a second vote is drawn beside the first, and a phone can replay the step") {
-    Asker student("?answer=invent-votes&position=2&step=2", {390, 844});
+    Asker student("?answer=invent-votes&position=2&step=2", {390, 664});
     EXPECT(student.words_in("stage").find("voted for S1 and S5") != std::string::npos);
     student.click("card.hint");
     EXPECT(student.card().step == 0);
