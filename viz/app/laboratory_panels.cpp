@@ -193,7 +193,9 @@ void LaboratoryPanels::transport(const PanelRoom& room) {
                        area.cut_right(kBranchButton).inset(0, (area.h - kTouchTarget) / 2));
     area.cut_right(4);
   }
-  draw_transport(room.frame, room.chrome, room.selection, room.commands, room.ui, area);
+  const bool is_first_play = room.chrome.card && room.chrome.card->shape == Card::Shape::Suggestions;
+  draw_transport(room.frame, room.chrome, room.selection, room.commands, room.ui, area,
+                 is_first_play && room.layout.timeline.empty());
 }
 
 void LaboratoryPanels::timeline(const PanelRoom& room) {

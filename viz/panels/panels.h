@@ -24,7 +24,9 @@ void draw_top_bar_ground(Ui&, const Rect& bar);
 // A box with a title, a muted detail and a chevron. Returns true if it was clicked.
 bool draw_picker(Ui&, const Rect& area, std::string_view name, std::string_view title,
                  std::string_view detail, std::string_view tip, Icon icon = Icon::None);
-void draw_transport(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Rect& area);
+// A narrow window has the clock on the timeline, unless `needs_clock`.
+void draw_transport(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Rect& area,
+                    bool needs_clock = false);
 void draw_branch_button(const Frame&, Selection&, Ui&, const Rect& area);
 // The pop-ups of those three. Draw them after every panel, so that only they are in the Tab order.
 void draw_top_menus(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&);

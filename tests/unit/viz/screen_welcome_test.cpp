@@ -281,8 +281,12 @@ TEST_SUITE("the first visit") {
     EXPECT(visitor.region("panel.story").h >= 2 * visitor.region("panel.card").h);
   }
 
-  TEST_CASE("on a phone the first play has the course, the views, the clock and the timeline in sight") {
-    const FirstPlayer visitor({390, 844});
+  TEST_CASE(
+      "on a phone the first play has the course, the views and the clock in sight, and on a tall one the timeline") {
+    FirstPlayer visitor({390, 664});
+    for (const char* name : {"course", "views", "time", "card.try.0"})
+      EXPECT_MESSAGE(visitor.has(name), std::string(name));
+    visitor.resize({390, 844});
     for (const char* name : {"course", "views", "time", "timeline", "card.try.0"})
       EXPECT_MESSAGE(visitor.has(name), std::string(name));
   }

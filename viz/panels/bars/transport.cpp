@@ -10,14 +10,16 @@
 namespace raftarium::viz {
 namespace {
 
-void draw_speed_button(const Chrome& chrome, Selection& selection, Ui& ui, const Rect& area) {
+// `drop`: px from the button's middle down to its label.
+void draw_speed_button(const Chrome& chrome, Selection& selection, Ui& ui, const Rect& area,
+                       float drop = 0) {
   if (ui.button(area, {"speed", "", text::kSpeed, "[ slower   ] faster", Icon::None,
                        ui.narrow() ? Button::Style::Plain : Button::Style::Ghost}))
     selection.open_popup = "speed";
   ui.call(Words("Speed and automatic pauses: ") + speed_name(chrome.speed));
   const Pen pen = ui.mono(type::kSmall, ui.narrow() ? ui.theme().text : ui.theme().muted);
   const float width = text_width(pen, speed_name(chrome.speed));
-  const Vec2 at{ui.narrow() ? area.center().x - width / 2 - 7 : area.x + 6, area.center().y};
+  const Vec2 at{ui.narrow() ? area.center().x - width / 2 - 7 : area.x + 6, area.center().y + drop};
   draw_text(ui.list(), pen, at, speed_name(chrome.speed));
   draw_icon(ui.list(), Icon::Chevron, at + Vec2{width + 9, 0}, 4.5F, pen.color);
   if ((chrome.breakpoints & ~kStopAtMoment) != 0)  // time will stop at a breakpoint
@@ -35,7 +37,7 @@ bool offers_next_thing(const Card& card) {
 }  // namespace
 
 void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selection, CommandSink& commands,
-                    Ui& ui, const Rect& area) {
+                    Ui& ui, const Rect& area, bool needs_clock) {
   const float height = ui.narrow() ? kTouchTarget : area.h >= 60 ? 34 : 30;
   Rect row = area.inset(0, (area.h - height) / 2);
   const bool is_led = selection.guide.is_lesson() || (chrome.card && offers_next_thing(*chrome.card));
@@ -62,7 +64,15 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
   press("play", chrome.playing ? Icon::Pause : Icon::Play, chrome.playing ? text::kPause : text::kPlay);
   press("step", Icon::Step);
   if (!ui.narrow() || area.w >= 330) press("end", Icon::ToEnd);
-  if (ui.narrow()) return draw_speed_button(chrome, selection, ui, row.cut_right(std::min(row.w, 110.0F)));
+  if (ui.narrow()) {
+    Rect speed = row.cut_right(std::min(row.w, 110.0F));
+    draw_speed_button(chrome, selection, ui, speed, needs_clock ? 9 : 0);
+    if (!needs_clock) return;
+    const Rect time = speed.cut_top(26);
+    draw_text(ui.list(), ui.mono(type::kSmall, ui.theme().text), time.center(),
+              text::seconds(frame.time_us) + " s", Align::Center);
+    return ui.region("time", time);
+  }
   const Rect time{row.x + 6, area.center().y - 18, 80, 17};
   draw_text(ui.list(), ui.mono(type::kBody, ui.theme().text), {time.x, time.center().y + 1},
             text::seconds(frame.time_us) + " s");
