@@ -308,7 +308,7 @@ void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, La
                                : style.tally == TallyForm::FourDots && may_stray(stage, panel);
   if (!strays || stage.rows || (form.rows != panel.rows.size() && !style.is_bare) || style.is_floating)
     return;
-  for (const Rect& box : places_on_grid(stage, panel.member, size))
+  for (const Rect& box : (explains ? places_on_grid : floating_places)(stage, panel.member, size))
     request.candidates.push_back({box,
                                   cost_of_form + kCostOfLostRow + distance_to(stage.at[panel.member], box),
                                   panel.forms.size() - 1});
