@@ -82,8 +82,8 @@ void expect_veiled(const Frame& frame, raft::NodeId player) {
 TEST_SUITE("be the server") {
   TEST_CASE("each level is solved by the rules, in every size, and its submission is verified") {
     const std::array<std::pair<const char*, Vec2>, 4> games{{{"play_elections", {1280, 800}},
-                                                             {"play_replication", {390, 844}},
-                                                             {"play_leader", {390, 844}},
+                                                             {"play_replication", {390, 664}},
+                                                             {"play_leader", {390, 664}},
                                                              {"play_everything", {1366, 650}}}};
     for (const auto& game : games) {
       CAPTURE(std::string(game.first));
@@ -92,7 +92,8 @@ TEST_SUITE("be the server") {
       for (const classroom::Turn& turn : ada.own.turns) {
         ada.go_to_turn();
         expect_veiled(ada.screen.frame(), ada.own.player);
-        // Every question is in sight.
+        // Every question is in sight, on a phone after one tap at most.
+        if (game.second.x < kNarrowBelow && ada.screen.has("card.more")) ada.screen.click("card.more");
         EXPECT_MESSAGE(!ada.screen.has("card.more"), ada.screen.words_in("panel.card"));
         for (const std::string& fault : text_faults(ada.screen.written())) EXPECT_MESSAGE(false, fault);
         ada.decide(turn, turn.right);

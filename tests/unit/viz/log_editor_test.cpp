@@ -129,7 +129,7 @@ TEST_SUITE("log editor") {
   }
 
   TEST_CASE("log editor: a paste shows what was ignored, and one click corrects it") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       TableUser user("?scenario=first_election&paused", size);
       REQUIRE(user.screen.app()
                   .open_text("pasted",
@@ -140,7 +140,9 @@ TEST_SUITE("log editor") {
         EXPECT(user.says("table.pasted", words));
       EXPECT(user.screen.region("table.pasted").right() <= size.x);
       EXPECT(user.screen.region("table.pasted").bottom() <= user.screen.region("table.cell.1.1").y);
+      if (size.x < kNarrowBelow) user.screen.scroll_to("table.occur", "table.pasted");
       EXPECT(user.screen.region("table.occur").bottom() < size.y - 2 * kTouchRow);
+      user.screen.wheel(1'000);
       for (const auto& target : user.screen.app().regions().touchable()) {
         if (size.x < kNarrowBelow)
           EXPECT_MESSAGE(std::min(target.second.x, target.second.y) >= kTouchTarget, target.first);

@@ -295,7 +295,7 @@ TEST_SUITE("panels") {
     for (const float width : {320.0F, 390.0F, 430.0F}) {
       CAPTURE(width);
       const float least_gap = width < 390 ? 8 : 14;
-      Screen screen({width, 844});
+      Screen screen({width, 664});
       REQUIRE(screen.app().open_link("?paused&nonstop&scenario=split_brain").ok());
       screen.draw(3);
       const Rect row = screen.region("tab.logs");

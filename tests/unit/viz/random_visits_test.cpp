@@ -35,7 +35,7 @@ std::string sentence_in(const Rect* area, const std::vector<NotedText>& texts) {
 class Visit : public Viewer {
  public:
   explicit Visit(std::uint64_t seed)
-      : Viewer(kVisitFrameS), dice_(seed), screen_(seed % 4 == 3 ? Vec2{390, 844} : Vec2{1280, 800}) {
+      : Viewer(kVisitFrameS), dice_(seed), screen_(seed % 4 == 3 ? Vec2{390, 664} : Vec2{1280, 800}) {
     screen_.app().set_reduced_motion(seed % 5 == 4);
     if (seed % 2 == 0) {
       REQUIRE(screen_.app().open("new_cluster").ok());

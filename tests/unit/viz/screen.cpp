@@ -228,6 +228,17 @@ void Screen::quick_drag(const std::vector<Vec2>& through) {
   settle();
 }
 
+void Screen::scroll_to(const std::string& name, const std::string& over) {
+  constexpr float kStep = 0.25F;
+  const auto in_sight = [&] { return has(name) ? region(name).h : 0; };
+  move(region(over).center());
+  for (int i = 0; i < 200; ++i) {
+    const float before = in_sight();
+    wheel(-kStep);
+    if (before > 0 && in_sight() < before + 0.1F) return wheel(in_sight() < before - 0.1F ? kStep : 0);
+  }
+}
+
 void Screen::wheel(float steps) {
   ImGui::GetIO().AddMouseWheelEvent(0, steps);
   settle();

@@ -52,6 +52,8 @@ class Screen {
   // Drags from the first point to the last between two pictures.
   void quick_drag(const std::vector<Vec2>& through);
   void wheel(float steps);
+  // Scrolls down with the pointer on the region `over`, until as much of `name` is in sight as can be.
+  void scroll_to(const std::string& name, const std::string& over);
   void key(ImGuiKey key, ImGuiKey modifier = ImGuiKey_None);
   // Presses and releases between two pictures, the modifier before the key.
   void quick_key(ImGuiKey key, ImGuiKey modifier = ImGuiKey_None);

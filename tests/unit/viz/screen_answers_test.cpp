@@ -145,7 +145,7 @@ TEST_SUITE("answers on the screen") {
   }
 
   TEST_CASE("the handbook is listed beside the course, its commands can be copied, and its links lead on") {
-    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       std::string copied;
       std::string opened;
       Host host;
@@ -165,6 +165,9 @@ TEST_SUITE("answers on the screen") {
       reader.push("link.1");
       EXPECT(reader.view("answer") == "replace-member");
       reader.click("course");
+      reader.move(reader.region("course.contents").center());
+      reader.wheel(1'000);
+      if (size.x < kNarrowBelow) reader.scroll_to("course.handbook", "course.contents");
       EXPECT(reader.has("course.handbook"));
       reader.proofread();
       reader.push("course.answer:leader-flapping");

@@ -134,10 +134,11 @@ TEST_SUITE("changed rules") {
   }
 
   TEST_CASE("on a phone, the card of a rule leads to the editor") {
-    for (const Vec2 size : {Vec2{390, 844}, Vec2{360, 800}}) {
+    for (const Vec2 size : {Vec2{390, 664}, Vec2{360, 800}}) {
       Screen screen(size);
       REQUIRE(screen.app().open_link("?paused&nonstop&tab=rules&t=3.5s&scenario=split_brain").ok());
       screen.draw(4);
+      screen.scroll_to("rules.card.change", "panel.dock");
       screen.click("rules.card.change");
       screen.draw(4);
       EXPECT(screen.has("rules.editor.field"));

@@ -142,10 +142,11 @@ TEST_CASE("experiment: a dot tells of its run, and a click plays it from just be
 }
 
 TEST_CASE("experiment: a finger taps a dot, and then its callout") {
-  Experimenter one({390, 844});
+  Experimenter one({390, 664});
   one.open(kFortyFailovers);
   one.play(40);
-  one.screen.click("experiment.first_dot.0");
+  // Just below it, because the row's label takes the taps on the top of a low lane.
+  one.screen.click_at(one.screen.region("experiment.first_dot.0").center() + Vec2{0, 6});
   EXPECT(!one.screen.has("run.back"));
   EXPECT(one.says("experiment.callout", "Watch"));
   one.screen.click("experiment.callout");

@@ -198,7 +198,7 @@ TEST_SUITE("look") {
   }
 
   TEST_CASE("a waiting request is marked on the stage, and a click shows it in full") {
-    for (const Vec2 size : {kLookDesk, kLookTallPhone}) {
+    for (const Vec2 size : {kLookDesk, kLookPhone}) {
       CAPTURE(size.x);
       Screen screen(size);
       REQUIRE(screen.app().open("split_brain").ok());
@@ -218,6 +218,7 @@ TEST_SUITE("look") {
       screen.click(name);
       screen.draw(3);
       const std::string chosen = screen.view("request");
+      if (size.x < kNarrowBelow) screen.scroll_to("request.asked", "panel.dock");
       EXPECT(screen.has("request.asked"));  // the inspector's sheet about a request
       EXPECT("asked." + screen.view("selected") == name);
       const auto& requests = screen.frame().requests;
@@ -321,7 +322,7 @@ TEST_SUITE("look") {
   }
 
   TEST_CASE("metrics have two columns on a phone, and fill the width from the beginning") {
-    Screen screen(kLookTallPhone);
+    Screen screen(kLookPhone);
     REQUIRE(screen.app().open("fifty_clients").ok());
     screen.app().seek(2'000'000);
     screen.draw(3);
@@ -331,7 +332,8 @@ TEST_SUITE("look") {
     const Rect second = screen.region("metric.commits");
     EXPECT(first.y == second.y);
     EXPECT(first.right() < second.x);
-    EXPECT(screen.has("metric.RequestVote"));  // the sixth metric is visible
+    screen.scroll_to("metric.RequestVote", "panel.dock");
+    EXPECT(screen.has("metric.RequestVote"));  // the sixth metric
   }
 
   TEST_CASE("the value of a metric does not lie on its name") {

@@ -43,8 +43,9 @@ struct Searching {
 }  // namespace
 
 TEST_CASE("Break this opens its find as a new branch, and stops there") {
-  for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+  for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
     Searching one(size);
+    if (size.x < kNarrowBelow) one.screen.click("card.more");
     one.screen.click("card.choice.1");
     REQUIRE(one.requests.size() == 1);
     one.screen.app().searched("Storm 7", false);

@@ -395,10 +395,12 @@ TEST_SUITE("side by side") {
     EXPECT(lab.shows("b.side.heading", "3 servers"));
   }
 
-  TEST_CASE("on a phone the stages stack") {
-    Dials lab("disruptive_returner", 1'000'000, {390, 844});
+  TEST_CASE("on a phone the stages stand side by side, and on a tall one they stack") {
+    Dials lab("disruptive_returner", 1'000'000, {390, 664});
     lab.click("views");
     lab.click("views.side_by_side");
+    EXPECT(lab.region("b.stage").x >= lab.region("stage").right());
+    lab.resize({390, 844});
     EXPECT(lab.region("b.stage").y >= lab.region("stage").bottom());
     EXPECT(lab.region("b.stage").w == 390);
   }
