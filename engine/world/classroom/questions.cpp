@@ -31,6 +31,7 @@ raft::Storage::EntriesResult entry_of(const sim::World& world, raft::NodeId node
 std::optional<Question> ask(const sim::World& world, QuestionKind kind, std::uint64_t seed) {
   base::Prng prng(seed, static_cast<std::uint64_t>(kind));
   auto question = kMakers[static_cast<std::size_t>(kind)]({world, prng});
+  if (question && question->shows.is_disturbed) return std::nullopt;
   if (question) question->kind = kind;
   return question;
 }

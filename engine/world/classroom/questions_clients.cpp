@@ -211,7 +211,7 @@ std::optional<Question> write_after_crash(const Asker& asker) {
     if (node == leader) continue;
     Trial trial = start;
     const bool wins = trial.wins(node);
-    if (trial.has_lost_server()) return std::nullopt;
+    if (trial.is_disturbed()) return std::nullopt;
     if (!wins) continue;
     question.shows = trial.demonstration();
     (term_at(asker.world, node, index) == term ? with : without).push_back(node);

@@ -111,7 +111,7 @@ std::optional<Question> next_leader(const Asker& asker) {
     running.push_back(node);
     Trial trial = start;
     const bool wins = trial.wins(node);
-    if (trial.has_lost_server()) return std::nullopt;
+    if (trial.is_disturbed()) return std::nullopt;
     if (wins) {
       winners.push_back(node);
       question.because +=

@@ -107,7 +107,7 @@ std::optional<Question> entry_lost(const Asker& asker) {
     // Only an entry of its own term is certain to replace the others.
     if (leads && !asker.world.config().no_op_entry) trial.act(put("x", "new", node));
     const bool is_replaced = leads && trial.run(repair_us(trial.world(), node), replaced);
-    if (trial.has_lost_server()) return std::nullopt;
+    if (trial.is_disturbed()) return std::nullopt;
     if (is_replaced && !has(trial.world(), node)) {
       if (harmful.empty()) question.shows = trial.demonstration();
       harmful.push_back(node);

@@ -10,6 +10,18 @@ using Kind = sim::Command::Kind;
 
 constexpr int kMaxCampaigns = 12;
 constexpr int kMaxTermsBehind = 500;
+
+// Which servers do not run, and which links are cut.
+std::vector<bool> faults_in(const sim::World& world) {
+  std::vector<bool> faults;
+  const std::vector<raft::NodeId> servers = world.members();
+  for (const raft::NodeId from : servers) {
+    for (const raft::NodeId to : servers)
+      faults.push_back(from == to ? world.process(from) != sim::ProcessState::Running
+                                  : world.network().link(from, to).cut);
+  }
+  return faults;
+}
 constexpr std::int64_t kStandsStill = -1'000'000;
 
 }  // namespace
@@ -61,12 +73,7 @@ void Trial::filter(const Carries& carries) {
 bool Trial::run(sim::TimeUs most_us, const Done& done, const Carries& carries) {
   const sim::TimeUs end_us = world_.now_us() + most_us;
   sim::TimeUs last_event_us = world_.now_us();
-  const std::vector<raft::NodeId> servers = world_.members();
-  const auto count_running = [&] {
-    return std::count_if(servers.begin(), servers.end(),
-                         [&](raft::NodeId id) { return world_.process(id) == sim::ProcessState::Running; });
-  };
-  const auto running = count_running();
+  const std::vector<bool> faults = faults_in(world_);
   while (!done(world_)) {
     if (world_.next_due_us() > end_us) {
       // Stop after the last event, so that the time alone identifies this position.
@@ -76,7 +83,7 @@ bool Trial::run(sim::TimeUs most_us, const Done& done, const Carries& carries) {
     world_.step();
     if (world_.events().empty()) continue;
     last_event_us = world_.now_us();
-    has_lost_server_ = has_lost_server_ || count_running() < running;
+    is_disturbed_ = is_disturbed_ || faults_in(world_) != faults;
     filter(carries);
   }
   return true;
@@ -159,7 +166,7 @@ bool Trial::wins(raft::NodeId node) {
 }
 
 Demonstration Trial::demonstration() const {
-  return {acts_, world_.moments(), world_.now_us(), world_.digest()};
+  return {acts_, world_.moments(), world_.now_us(), world_.digest(), is_disturbed_};
 }
 
 sim::Command act(Kind kind, raft::NodeId node, raft::NodeId peer) {

@@ -21,7 +21,8 @@ struct Demonstration {
   std::vector<Act> acts;
   std::uint64_t end_event = 0;
   sim::TimeUs end_us = 0;
-  std::uint64_t digest = 0;  // of everything up to the end
+  std::uint64_t digest = 0;   // of everything up to the end
+  bool is_disturbed = false;  // Trial::is_disturbed()
 };
 
 // Repeats a trial from the world in which it began, with the same result to the last bit. On a timeline this creates
@@ -53,8 +54,9 @@ class Trial {
   // of its election arrive. Retries a few times, because its term may be behind. REQUIRES: `node` runs.
   bool wins(raft::NodeId node);
 
-  // Whether a fault of the scenario has stopped a server meanwhile. An election that is then lost says nothing of logs.
-  bool has_lost_server() const { return has_lost_server_; }
+  // Whether the scenario has stopped or started a server, or changed a link, meanwhile. The outcome then says nothing
+  // about the cluster that was asked about.
+  bool is_disturbed() const { return is_disturbed_; }
 
   Demonstration demonstration() const;
 
@@ -63,7 +65,7 @@ class Trial {
 
   sim::World world_;
   std::vector<Demonstration::Act> acts_;
-  bool has_lost_server_ = false;
+  bool is_disturbed_ = false;
   std::uint64_t seen_ = 0;  // id of the last message that was filtered
 };
 

@@ -343,14 +343,24 @@ TEST_CASE("Nobody is said to lose an election because the scenario is about to c
   }
 }
 
-TEST_CASE("Every question can be asked while random faults stop servers") {
+TEST_CASE("A server that is cut off is not said to win because the scenario is about to reconnect it") {
+  lab::Timeline timeline(built_in_scenario("nemesis").value());
+  timeline.run_until(2'000'000);
+  const auto question = ask(timeline.world(), QuestionKind::NextLeader, 1);
+  EXPECT((!question || question->because.find("S4 won") == std::string::npos));
+}
+
+TEST_CASE("Questions are asked while random faults stop servers, but only those that no fault disturbs") {
   lab::Timeline timeline(built_in_scenario("nemesis").value());
   for (const sim::TimeUs time_us : {1'600'000, 3'200'000, 5'600'000}) {
     timeline.run_until(time_us);
     std::size_t asked = 0;
-    for (std::size_t kind = 0; kind < kQuestionKinds; ++kind)
-      asked += ask(timeline.world(), static_cast<QuestionKind>(kind), 1) ? 1 : 0;
-    EXPECT(asked >= kAlwaysThere);
+    for (std::size_t kind = 0; kind < kQuestionKinds; ++kind) {
+      const auto question = ask(timeline.world(), static_cast<QuestionKind>(kind), 1);
+      asked += question ? 1 : 0;
+      EXPECT((!question || !question->shows.is_disturbed));
+    }
+    EXPECT(2 * asked >= kAlwaysThere);
   }
 }
 
