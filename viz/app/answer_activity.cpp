@@ -284,8 +284,8 @@ void AnswerActivity::begin_picture(double real_s) {
   if (scene() == RoundScene::Consequences && phase() == Phase::Stopped) play_consequences(real_s);
   if (phase() == Phase::Over && bench().playback().playing()) {
     bench().playback().pause();
-    // In a puzzle, Play would give a hint away.
-    if (!bench().selection().guide.moves) hint();
+    // Play replays the run, but in a puzzle that button gives a hint, and a search is shown at the run's end.
+    if (!bench().selection().guide.moves && !search_progress_) hint();
   }
   StepPlayer::begin_picture(real_s);
 }

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/encoding.h"
 #include "viz/app/answer_activity.h"
 
 namespace raftarium::viz {
@@ -33,9 +34,11 @@ base::Status AnswerRunner::play(const AnswerCard& card) {
     auto found = classroom::play_answer(*card.answer, card.position);
     if (!found) mistake = found.error();
     classroom::AnswerPosition start = card_at_start(card).position;
-    if (!found && card.position.moves)
-      found = classroom::play_answer(*card.answer,
-                                     {start.variant, {}, lab::Moves(), card.position.friends_moves});
+    for (const lab::Moves& moves : {card.position.moves.value_or(lab::Moves()), lab::Moves()}) {
+      if (!found && card.position.moves)
+        found =
+            classroom::play_answer(*card.answer, {start.variant, {}, moves, card.position.friends_moves});
+    }
     if (!found && card.position != start) found = classroom::play_answer(*card.answer, start);
     if (!found) return base::Error{classroom::name_in_errors(*card.answer) + ": " + found.error().message};
     played = std::move(*found);
@@ -68,7 +71,12 @@ base::Status AnswerRunner::open(classroom::Reading reading, const lab::LinkParts
 
 base::Status AnswerRunner::play_as_linked(AnswerCard card, const lab::LinkParts& link) {
   const auto position = classroom::position_in_link(*card.answer, link);
-  if (position) card.position = *position;
+  // The moves are the reader's work, so a mistake elsewhere in the link does not cost them.
+  const auto moves = position || !link.has("moves")
+                         ? position
+                         : classroom::position_in_link(
+                               *card.answer, {"moves=" + base::query_encoded(link.value("moves")), {}});
+  if (moves) card.position = *moves;
   if (!card.position.step && !is_round(*card.answer) && (host_.reduced_motion || link.has("paused")))
     card.position.step = 0;
   base::Status opened = play(card);

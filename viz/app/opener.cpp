@@ -279,8 +279,11 @@ base::Status Opener::open_task_link(const std::string& link) {
 base::Status Opener::go_to_step(const LinkParts& parts) {
   const auto step = step_in_link(parts);
   if (!step) return step.error();
+  bench_.notices().dismiss();
   bench_.activity().skip_to(*step - 1);
   bench_.refresh();
+  if (chrome_.notice_is_bad && !chrome_.notice.empty())
+    return {};  // the lesson has said why it stops earlier
   const std::size_t reached = bench_.activity().step() + 1;
   if (reached == *step) return {};
   return base::Error{base::text("link: step: expected 1 to ", reached, ", got ", *step)};

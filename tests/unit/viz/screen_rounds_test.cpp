@@ -252,6 +252,10 @@ TEST_SUITE("Invent Raft on the screen") {
     student.use("Show me");
     watch_consequences(student);
     EXPECT(link_of(student).starts_with("?answer=invent-stale&moves=put.S1-heal.S1&challenge="));
+    for (const char* mistake : {"&first=9", "&position=2", "&step=90"}) {
+      student.go(base::text("?answer=invent-better-log&moves=heal.S1", mistake));
+      EXPECT((student.card().puzzle->made.size() == 1 && student.app().notice().starts_with("link: ")));
+    }
     student.go("?answer=invent-terms&challenge&position=5");
     EXPECT((student.card().puzzle && student.app().notice().starts_with("link: position: ")));
   }
@@ -307,6 +311,9 @@ TEST_SUITE("Invent Raft on the screen") {
     }
     student.go("?answer=invent-attack&step=3");
     student.use("Attack my protocol");
+    student.app().steer(cmd::TogglePlay{});
+    student.draw(3);
+    EXPECT(student.card().busy);
     student.app().steer(cmd::OpenLaboratory{});
     student.draw(2);
     student.push("answer.watch");
