@@ -19,9 +19,8 @@ namespace {
 
 // Returns false if the budget has run out before `until_us`.
 bool play_within(lab::Run& run, sim::TimeUs until_us, EventBudget& budget) {
-  while (run.has_due(until_us, {})) {
-    if (!budget.spend(1)) return false;
-    run.step();
+  for (EventCounter events(run.world()); run.has_due(until_us, {}); run.step()) {
+    if (!budget.spend(events.count(run.world()))) return false;
   }
   run.run_until(until_us, {});
   return true;
@@ -33,8 +32,10 @@ bool also_happens(const lab::Scenario& other, const lab::AnswerStep& step, sim::
   lab::Run run(std::make_shared<const lab::Scenario>(other));
   run.stop_telling();
   if (!play_within(run, from_us, budget)) return false;
+  EventCounter events(run.world());
   while (!step.holds->holds(run.world()) || (step.until && !step.until->holds(run.world()))) {
-    if (run.world().steps() >= lab::kMaxAnswerWorldSteps || !run.has_due(until_us, {}) || !budget.spend(1))
+    if (events.total() >= lab::kMaxAnswerWorldSteps || !run.has_due(until_us, {}) ||
+        !budget.spend(events.count(run.world())))
       return false;
     run.step();
   }
@@ -69,14 +70,16 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number, EventBu
   std::vector<std::string> of_steps;
   const lab::Timeline timeline = check_steps(variant, *run, of_steps);
   for (const std::string& problem : of_steps) report(problem);
-  budget.spend(timeline.world().steps());
+  budget.spend(run->events / 2);
   const lab::AnswerRunSpec& spec = *answer.run;
   if (number == spec.usual && !spec.is_round()) {
     if (variant.harms) return;
     // lab::play() cannot be stopped, so a copy shows first that the scenario's end is within reach.
     lab::Run whole(std::make_shared<const lab::Scenario>(run->scenario));
     whole.stop_telling();
-    if (!play_within(whole, run->scenario.end_us(), budget) || !budget.spend(whole.world().steps())) return;
+    const std::uint64_t before = budget.spent();
+    if (!play_within(whole, run->scenario.end_us(), budget) || !budget.spend(budget.spent() - before))
+      return;
     if (const lab::Played played = lab::play(run->scenario, {}); !played.ok)
       report("its scenario fails: ", first_failure(played));
     return;

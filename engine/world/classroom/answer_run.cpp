@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "classroom/event_budget.h"
 #include "classroom/library.h"
 #include "embedded/scenarios.h"
 #include "json/did_you_mean.h"
@@ -38,16 +39,18 @@ base::Result<lab::Scenario> opened_scenario(const std::string& name) {
 }
 
 // Returns false if the step does not end by `until_us`.
-bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs until_us) {
+bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs until_us,
+                      EventCounter& events) {
   const auto is_wanted = [&](const lab::TimedDecision& each) {
     const raft::Decision& decision = each.decision;
     return !decision.ruling && decision.node == step.server &&
            lab::rule_text(decision.rule).name == step.rule &&
            decision.taken == step.taken.value_or(decision.taken);
   };
-  while (run.world().steps() < lab::kMaxAnswerWorldSteps && run.has_due(until_us, {})) {
+  while (events.total() < lab::kMaxAnswerWorldSteps && run.has_due(until_us, {})) {
     lab::DecisionLog log;
     log.observe_step(run, run.world(), [&] { run.step(); });
+    events.count(run.world());
     if ((step.server == raft::kNone ||
          std::any_of(log.decisions.begin(), log.decisions.end(), is_wanted)) &&
         (!step.until || step.until->holds(run.world())))
@@ -58,10 +61,11 @@ bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs un
 
 // `world`: where the run has ended.
 base::Error endless_step(const lab::AnswerStep& step, std::size_t number, const sim::World& world,
-                         sim::TimeUs until_us) {
-  const std::string limit = world.steps() < lab::kMaxAnswerWorldSteps
+                         sim::TimeUs until_us, const EventCounter& events) {
+  const std::string limit = events.total() < lab::kMaxAnswerWorldSteps
                                 ? base::text("the run's ", until_us / 1000, " ms")
-                                : base::text(lab::kMaxAnswerWorldSteps, " events");
+                                : base::text(lab::kMaxAnswerWorldSteps,
+                                             " events, of which large values and batches count as many");
   std::string condition = step.until ? step.until->text() : "";
   if (step.server != raft::kNone) {
     const char* outcome = step.taken.value_or(false) ? " decides for" : " decides against";
@@ -159,13 +163,16 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVaria
   lab::Timeline timeline(shown.scenario);  // only a timeline keeps track of the places within an instant
   run.stop_telling();
   const sim::World& world = run.world();
-  while (world.steps() < lab::kMaxAnswerWorldSteps && run.has_due(shown.from_us, {})) run.step();
-  if (world.steps() < lab::kMaxAnswerWorldSteps) run.run_until(shown.from_us, {});
+  EventCounter events(world);
+  for (; events.total() < lab::kMaxAnswerWorldSteps && run.has_due(shown.from_us, {}); events.count(world))
+    run.step();
+  if (events.total() < lab::kMaxAnswerWorldSteps) run.run_until(shown.from_us, {});
   const sim::TimeUs until_us = std::min(shown.scenario.duration_us, lab::kMaxAnswerUs);
   for (const lab::AnswerStep& step : variant.steps) {
     const std::size_t number = shown.ends.size() + 1;
     if (!step.rule.empty() && !lab::rule_named(step.rule)) return unknown_rule(step.rule);
-    if (!play_answer_step(run, step, until_us)) return endless_step(step, number, world, until_us);
+    if (!play_answer_step(run, step, until_us, events))
+      return endless_step(step, number, world, until_us, events);
     for (const lab::StepPoint& point : step.points) {
       if (const std::uint64_t server = std::max(point.server, point.to).value();
           server > world.members().size())
@@ -180,7 +187,7 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVaria
         {end.time_us, std::nullopt, base::text("Step ", number), step.says,
          end.event ? std::optional(timeline.world().places().current(end.time_us)) : std::nullopt});
   }
-  shown.events = 2 * world.steps();
+  shown.events = 2 * events.total();
   return shown;
 }
 

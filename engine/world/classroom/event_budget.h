@@ -10,8 +10,38 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "sim/world.h"
 
 namespace raftarium::classroom {
+
+// Counts the events of one run. A value of a megabyte, or a message with a thousand entries, takes the time and the memory
+// of many heartbeats, so their bytes count as events too.
+class EventCounter {
+ public:
+  explicit EventCounter(const sim::World& world)
+      : steps_(world.steps()), bytes_(world.bytes_in_flight()), requests_(world.requests().size()) {}
+
+  // Call it after each step or instant. Returns the events since the last call.
+  std::uint64_t count(const sim::World& world) {
+    constexpr std::size_t kBytesPerEvent = 256;
+    const std::size_t bytes = world.bytes_in_flight();
+    std::uint64_t moved = std::max(bytes, bytes_) - std::min(bytes, bytes_);
+    for (; requests_ < world.requests().size(); ++requests_)
+      moved += world.requests()[requests_].command.value.size() * world.members().size();
+    const std::uint64_t events = world.steps() - steps_ + moved / kBytesPerEvent;
+    steps_ = world.steps();
+    bytes_ = bytes;
+    total_ += events;
+    return events;
+  }
+  std::uint64_t total() const { return total_; }
+
+ private:
+  std::uint64_t steps_;
+  std::size_t bytes_;
+  std::size_t requests_;
+  std::uint64_t total_ = 0;
+};
 
 class EventBudget {
  public:

@@ -138,6 +138,7 @@ std::string complex_scripts_in(std::string_view text) {
 StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudget& budget,
                  sim::TimeUs patience_us) {
   StepRun run;
+  EventCounter events(timeline.world());
   const sim::TimeUs until_us = timeline.now_us() + patience_us;
   while (true) {
     run.end = timeline.instant();
@@ -152,8 +153,8 @@ StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudg
     if (timeline.world().steps() == steps && timeline.now_us() == run.end.time_us)
       timeline.run_until(run.end.time_us + 1);
     // A timeline also keeps the story, the messages and checkpoints.
-    constexpr std::uint64_t kCostInTimeline = 2;
-    budget.spend(kCostInTimeline * (timeline.world().steps() - steps));
+    constexpr std::uint64_t kCostInTimeline = 4;
+    budget.spend(kCostInTimeline * events.count(timeline.world()));
   }
 }
 

@@ -26,9 +26,10 @@ class Board {
   Board(const lab::Puzzle& puzzle, const lab::Scenario& scenario, sim::TimeUs at_us)
       : puzzle_(&puzzle),
         run_(std::make_shared<const lab::Scenario>(scenario)),
-        end_us_(scenario.duration_us) {
+        end_us_(scenario.duration_us),
+        events_(run_.world()) {
     run_.stop_telling();
-    while (!is_too_long() && run_.has_due(at_us, {})) run_.step();
+    for (; !is_too_long() && run_.has_due(at_us, {}); events_.count(world())) run_.step();
     if (!is_too_long()) run_.run_until(at_us, {});
   }
 
@@ -36,7 +37,8 @@ class Board {
   const lab::Moves& moves() const { return moves_; }
   const std::vector<lab::Action>& actions() const { return actions_; }
   bool has_won() const { return has_won_; }
-  bool is_too_long() const { return !has_won_ && world().steps() >= lab::kMaxAnswerWorldSteps; }
+  std::uint64_t events() const { return events_.total(); }
+  bool is_too_long() const { return !has_won_ && events() >= lab::kMaxAnswerWorldSteps; }
 
   lab::Moves possible_moves() const {
     lab::Moves all;
@@ -74,6 +76,7 @@ class Board {
            !is_too_long()) {
       const sim::TimeUs next_us = std::min(until_us, run_.next_due_us({}));
       teller != nullptr ? teller->play_instant(run_, next_us) : run_.run_until(next_us, {});
+      events_.count(world());
     }
   }
 
@@ -131,6 +134,7 @@ class Board {
   const lab::Puzzle* puzzle_;
   lab::Run run_;
   sim::TimeUs end_us_;
+  EventCounter events_;
   lab::Moves moves_;
   std::vector<lab::Action> actions_;
   bool has_won_ = false;
@@ -187,7 +191,7 @@ bool search_from(const Board& board, EventBudget& budget,
   return std::all_of(moves.begin(), moves.end(), [&](const lab::Move& move) {
     Board next = board;
     next.make(move);
-    budget.spend(kEventsPerCopy + next.world().steps() - board.world().steps());
+    budget.spend(kEventsPerCopy + next.events() - board.events());
     return search_from(next, budget, visit, status);
   });
 }
@@ -276,7 +280,7 @@ base::Status search_attacks(const lab::Answer& answer, Rules rules, EventBudget&
                                                  : position->run.scenario;
   if (!scenario) return scenario.error();
   const Board board(*answer.run->puzzle, *scenario, position->at_us());
-  budget.spend(position->run.events + board.world().steps());
+  budget.spend(position->run.events + board.events());
   base::Status status;
   search_from(board, budget, visit, status);
   return status;
@@ -294,7 +298,7 @@ Defence against_repair(const lab::Answer& answer, const lab::Moves& moves) {
   append_actions(*defence.variant.scenario, board);
   defence.is_too_long = board.is_too_long();
   defence.holds = !board.has_won() && !defence.is_too_long;
-  defence.events = position.run.events + board.world().steps();
+  defence.events = position.run.events + board.events();
   for (const sim::Violation& one : board.world().violations()) {
     if (sim::does_harm(one.property)) defence.violation = one.why;
   }

@@ -204,6 +204,15 @@ TEST_SUITE("the reader's turn") {
     EXPECT(joined(check(*hour, EventBudget(100'000))).find("the check ends here") != std::string::npos);
   }
 
+  TEST_CASE("large values count as many events, so their run is refused before it fills the memory") {
+    const lab::Chapter big =
+        all_must_vote({{R"({ "at": "500ms")", R"({ "at": "200ms", "do": "load", "key": "k",
+        "count": 60, "clients": 4, "value_bytes": 1048576 }, { "at": "2500ms")"}});
+    const auto run = run_of(big.answers.front(), 0);
+    REQUIRE_FALSE(run.ok());
+    EXPECT(run.error().message.starts_with("step 1 never ends within 200000 events"));
+  }
+
   TEST_CASE("a line that is given up does not count as one that fails") {
     const lab::Chapter endless = all_must_vote({{R"("3s")", R"("3600s")"}});
     const lab::Moves harmless{*lab::parse_move("crash S2")};
