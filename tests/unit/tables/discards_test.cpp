@@ -303,13 +303,22 @@ TEST_CASE("a line that reports a crash is refused, unless the server's row has i
 TEST_CASE("a crash among other words is refused") {
   for (const std::string remark :
        {"(just crashed)", "(crashed old leader)", "(stale, down)", "(restarted, then crashed)",
-        "(crashed, not restarted)", "# crashed after the write"}) {
+        "(crashed, not restarted)", "# crashed after the write", "(restarted, crashed)",
+        "(crashed, restarted, crashed)", "(crashed) (restarted)", "# crashed, restarted in term 3",
+        "# crashed, comes back later", "(follower, leader crashed)", "(follower) (the leader is down)",
+        "(leader; follower crashed)", "follower, leader crashed"}) {
     const std::string said = table_or_error("S1: 1 1 2\nS2: 1 1 " + remark);
     INFO(said);
     EXPECT(said.starts_with("line 2"));
     EXPECT(said.find("whether the server is down") != std::string::npos);
   }
+  EXPECT_FALSE(parse_table("S1: (term 1) (term 1)\nS2: (term 1) (term 3, crashed)").ok());
   EXPECT_FALSE(parse_table("server,log,note\nS1,1 1 2,old leader crashed\nS2,1 1,").ok());
+}
+
+TEST_CASE("the refusal of a crash quotes the remark in its own order") {
+  EXPECT(table_or_error("S1: 1 1 2 (restarted, crashed)\nS2: 1 1").find("from \"restarted, crashed\"") !=
+         std::string::npos);
 }
 
 TEST_CASE("the refusal of an index that does not count up names its line and entry") {

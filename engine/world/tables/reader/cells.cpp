@@ -101,16 +101,6 @@ constexpr const char* kPairForm = "spaces between the entries, and each pair in 
 constexpr const char* kOneName = "one short name before each log, such as \"S1: 1 1 2\"";
 constexpr const char* kWholeLog = "all entries from index 1, and no snapshot";
 
-// After "lastIncludedIndex=2", the first entry of the row is not at index 1.
-bool tells_snapshot(const std::string& field) {
-  std::string key = lower_case(field);
-  std::erase_if(key, [](char c) { return c == ' ' || c == '_'; });
-  const auto has = [&](const char* part) { return key.find(part) != std::string::npos; };
-  const std::size_t digit = key.find_first_of("123456789");
-  return (has("snap") || has("lastinclude") || has("compacted")) && digit != std::string::npos &&
-         !key.substr(0, digit).ends_with('-');
-}
-
 constexpr std::string_view kRunning = " alive up running online live ";
 constexpr std::string_view kYes = " yes y true 1 ";
 constexpr std::string_view kNo = " no n false 0 ";
@@ -244,10 +234,12 @@ class RowReader {
 
   // Only plain statements count: "not crashed" and "was leader in term 2" stay remarks.
   void annotate(const std::string& remark) {
-    std::vector<std::string> unused;
+    Texts unused;
+    Texts unused_with_crash;
     std::string crash;
     bool has_prose = false;
-    for (const std::string& part : cut_at(remark, ',')) {
+    const char between = mentions(remark, " crashed down ") && !has_any(remark, ",0123456789") ? ';' : ',';
+    for (const std::string& part : cut_at(remark, between)) {
       std::vector<std::string> words;
       std::string role;
       if (tells_snapshot(part)) row_.refusal = expected(kWholeLog, part);
@@ -263,6 +255,8 @@ class RowReader {
       } else if (!words.empty() && meaning_of(words.back()) == Meaning::Crashed &&
                  (words.size() == 1 || (words.size() == 2 && meaning_of(words[0]) == Meaning::Variable))) {
         crash = part;
+        // In "follower, leader crashed", the crash is another server's.
+        has_prose = has_prose || (!part.ends_with(role) && has_other_role(joined(text_.cells, " "), role));
         if (is_symbol(words.back()))
           row_.assumptions.push_back("A " + words.back() + " marks a crashed server.");
       } else if (meaning_of(part) == Meaning::Empty) {
@@ -274,10 +268,10 @@ class RowReader {
         has_prose = has_prose || (!words.empty() && !is_role && !has_any(part, kDigits));
       }
       unused.push_back(role);
+      unused_with_crash.push_back(part == crash ? part : role);
     }
-    if (has_prose) unused.insert(unused.begin(), crash);
     row_.crashed = row_.crashed || (!crash.empty() && !has_prose);
-    if (std::string rest = joined(unused, ", "); !rest.empty())
+    if (std::string rest = joined(has_prose ? unused_with_crash : unused, ", "); !rest.empty())
       row_.remarks.push_back({std::move(rest), row_.entries.size(), is_enclosed_});
   }
 
@@ -383,6 +377,14 @@ class RowReader {
     }
   }
 
+  // Among spelled terms, "(term 3)" is an entry only if the other entries have parentheses too.
+  bool is_current_term(const Token& group) {
+    if (lower_case(group.text).starts_with("cur")) return true;
+    const TextEntry* before = open_entry();
+    return group.bracket == '(' &&
+           (!style_.has_term_parentheses || (before != nullptr && !before->text.starts_with('(')));
+  }
+
   // NOLINTNEXTLINE(misc-no-recursion)
   void read_group(const Tokens& tokens, std::size_t at, bool in_list) {
     const Token& group = tokens[at];
@@ -414,7 +416,8 @@ class RowReader {
         (group.bracket == style_.entry_bracket &&
          (can_be_pair(group) ||
           (!is_state && has_any(group.text, ",=") && has_any(group.text, kDigits) && !is_list))) ||
-        (style_.spells_terms && inner[0].meaning == Meaning::Term && inner.size() <= 3))
+        (style_.spells_terms && inner[0].meaning == Meaning::Term && inner.size() <= 3 &&
+         !is_current_term(group)))
       return add_fields(group.text, text);
     if (!is_list || (group.bracket == '(' && inner[1].is_name() && !has_any(group.text, ",=")))
       return annotate(group.text);
@@ -483,6 +486,7 @@ class RowReader {
                           ? at + 1
                           : end_of_field(tokens, at);
     if (word.meaning == Meaning::Variable && next.is_number()) end = at + 2;
+    if (word.meaning == Meaning::Role && next.meaning == Meaning::Crashed && next.separators == 0) ++end;
     if (next.is_mark() && !tokens[at + 2].is_glued && tokens[at + 3].is_mark() &&
         means(tokens[at + 2].text, {Meaning::Log, Meaning::Term, Meaning::Variable}))
       end = at + 2;  // "votedFor= log=1"
@@ -651,6 +655,9 @@ Style style_of(const std::vector<TextRow>& rows) {
         style.spelled_list_bracket = tokens[at].bracket;
       const std::size_t length = spelled_length(at);
       style.spells_terms = style.spells_terms || (length > 0 && spelled_length(at + length) > 0);
+      if (length == 1 && spelled_length(at + 1) == 1 && tokens[at].bracket == '(' &&
+          tokens[at + 1].bracket == '(')
+        style.has_term_parentheses = true;
     }
   }
   style.has_number_labels = has_lists && numbers.size() > 1 && counts_up(numbers);

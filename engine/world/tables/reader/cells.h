@@ -26,6 +26,7 @@ struct Style {
   std::vector<std::string> numbered{};  // "Follower", if rows begin with "Follower 1" and "Follower 2"
   char entry_bracket = 0;               // that encloses each entry, as in "(1,1) (2,1)"
   bool spells_terms = false;            // "term 1" is an entry, not the current term
+  bool has_term_parentheses = false;    // so is "(term 1)", as in "(term 1) (term 1)"
   char spelled_list_bracket = 0;        // that encloses a whole log, as in "[term 1, term 1]"
   bool has_label_column = false;
   bool has_number_labels = false;

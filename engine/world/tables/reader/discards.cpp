@@ -511,7 +511,7 @@ bool tells_crash(std::string remark) {
     if (meaning_of(word) == Meaning::Crashed && !is_among(" not never step steps stepped ", before))
       is_down = true;
     if (is_among(" restarted recovered rebooted back ", word) &&
-        !mentions(remark, " not never will until before after again "))
+        !mentions(remark, " not never will until before after again comes rolled "))
       is_down = false;
     before = word;
   }
@@ -553,6 +553,10 @@ base::Status check_discards(Sheet& sheet, const std::vector<ServerRow>& servers)
   for (const auto& [row, parsed] : servers) {
     Texts remarks;
     for (const Remark& remark : parsed.remarks) remarks.push_back(remark.text);
+    for (const TextEntry& entry : parsed.entries) {
+      if (entry.text.ends_with(", crashed)"))
+        remarks.push_back(entry.text);  // "(term 1) (term 3, crashed)"
+    }
     // If the servers are columns, they share their line, and a crash may have been read for another one.
     const std::size_t line = sheet.rows[row].line;
     const bool has_crash = std::any_of(servers.begin(), servers.end(), [&](const ServerRow& other) {
@@ -561,10 +565,13 @@ base::Status check_discards(Sheet& sheet, const std::vector<ServerRow>& servers)
     for (const IgnoredCell& cell : sheet.ignored_cells) {
       if (cell.line == line && !has_crash) remarks.push_back(cell.text);
     }
-    if (const std::string all = joined(remarks, " "); !parsed.crashed && tells_crash(all))
-      return sheet.error(row, "cannot tell from \"" + excerpt(all) +
-                                  "\" whether the server is down. If it is, write (crashed) after its log. "
-                                  "Otherwise remove this remark");
+    // A crash that was read is in doubt if a restart follows it, as in "(crashed) (restarted)".
+    const std::string all = joined(parsed.crashed ? sheet.rows[row].cells : remarks, " ");
+    if (parsed.crashed ? !tells_crash("crashed " + all) : tells_crash(all))
+      return sheet.error(row,
+                         "cannot tell from \"" + excerpt(all) +
+                             "\" whether the server is down. If it is, write only (crashed) after its log. "
+                             "Otherwise remove the remark about the crash");
   }
   for (const IgnoredCell& cell : sheet.ignored_cells) {
     if (!is_harmless(cell, sheet, servers))

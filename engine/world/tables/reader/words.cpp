@@ -68,9 +68,22 @@ bool mentions(std::string_view text, std::string_view words) {
   return false;
 }
 
+bool has_other_role(std::string_view text, std::string_view role) {
+  return mentions(text, lower_case(role) == "leader" ? " follower followers candidate " : " leader ");
+}
+
 bool names_progress(std::string_view word) {
   const std::string lower = lower_case(word);
   return lower.starts_with("next") || lower.starts_with("match");
+}
+
+bool tells_snapshot(const std::string& field) {
+  std::string key = lower_case(field);
+  std::erase_if(key, [](char c) { return c == ' ' || c == '_'; });
+  const auto has = [&](const char* part) { return key.find(part) != std::string::npos; };
+  const std::size_t digit = key.find_first_of("123456789");
+  return (has("snap") || has("lastinclude") || has("compacted")) && digit != std::string::npos &&
+         !key.substr(0, digit).ends_with('-');
 }
 
 bool resembles_server(std::string_view word) {

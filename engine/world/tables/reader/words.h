@@ -40,8 +40,12 @@ bool means(std::string_view words, std::initializer_list<Meaning> any);
 bool is_among(std::string_view words, std::string_view word);
 // Whether a word of the text is among them. "lastIndex" has two words.
 bool mentions(std::string_view text, std::string_view words);
+// Whether the text names the leader although `role` is another role, or the reverse.
+bool has_other_role(std::string_view text, std::string_view role);
 // nextIndex or matchIndex, which may have a number for each server.
 bool names_progress(std::string_view word);
+// After "lastIncludedIndex=2", the first entry of the row is not at index 1.
+bool tells_snapshot(const std::string& field);
 // Whether the word begins like "server" or "node" in some language. It only breaks a tie.
 bool resembles_server(std::string_view word);
 
