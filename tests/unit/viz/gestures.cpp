@@ -50,16 +50,15 @@ Snapshot snapshot_of(App& app) {
   // A link contains a recording, which has a digest in place of expectations.
   session.scenario.recording.reset();
   session.scenario.expectations.clear();
-  if (app.is_led() && session.exercise.empty()) return now;
+  // The review of a submission has no work of its own, and begins again from its file.
+  if (app.is_led() ? session.exercise.empty() : !app.workbench().activity().shares_cluster()) return now;
   now["scenario"] = lab::to_json(session.scenario, false);
   for (const lab::KeptBranches::Branch& branch : session.branches.all) {
     now["branches"] += base::text(branch.name, " with ", branch.acts.size(), " acts; ");
     if (branch.scenario) now["revised scenarios"] += lab::to_json(*branch.scenario, false);
   }
   now["branch"] = std::to_string(session.branches.at);
-  // A submission is opened again from its file.
-  if (!app.is_led() && app.workbench().activity().shares_cluster())
-    now["time"] = std::to_string(session.branches.time_us);
+  if (!app.is_led()) now["time"] = std::to_string(session.branches.time_us);
   now["second run"] =
       session.other ? base::text(*session.other, session.other_is_a ? " is A" : " is B") : "";
   // Without its own, a view shows the usual question, or the logs of the moment, which its link then contains.
