@@ -330,7 +330,7 @@ Gesture Visitor::next(BrowserTab& tab) {
 }
 
 Gesture Visitor::new_gesture(BrowserTab& tab) {
-  const std::string kind = seldom_used(habits_);
+  std::string kind = seldom_used(habits_);
   if (kind == "browser") return use_browser(tab);
   if (kind == "link") {
     // A whole address needs none of the gestures before it, so the visit shrinks further.
