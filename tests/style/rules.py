@@ -126,6 +126,7 @@ LIBRARIES = {
     "poll.h": (PROCESS,),
     "sched.h": (CONFINEMENT, PLATFORM),
     "dirent.h": ("engine/core/storage/", "tests/"),
+    "cxxabi.h": ("tests/unit/viz/",),  # to name the activities that random visits reach
     "dlfcn.h": ("tests/cluster/",),    # to make syncs slow
     "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", PLATFORM,
              CONFINEMENT, "tests/"),

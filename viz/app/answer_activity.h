@@ -1,8 +1,8 @@
 #pragma once
 // AnswerActivity: the user reads an answer, and watches its run step by step, or plays a round.
 //
-// Its state is one classroom::AnswerPosition. Each button makes another position, and go() opens that as it would from a
-// link. answer_rounds.cpp has the buttons of rounds, and round_card.h their card.
+// Its state is one classroom::AnswerPosition. Each button makes another position, and go() opens that as it would from
+// a link. answer_rounds.cpp has the buttons of rounds, and round_card.h their card.
 
 #include <cstddef>
 #include <optional>

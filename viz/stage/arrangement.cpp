@@ -213,7 +213,7 @@ Stage arrange_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
                     const StageOptions& options) {
   constexpr float kSwitchS = 0.6F;
   Stage stage{frame, selection, ui, area, options, ui.kept<StageKept>()};
-  // Two runs above a phone's card are so low that the servers of their rows would overlap. An answer's steps need its logs.
+  // Two runs above a phone's card are so low that their rows would overlap. An answer's steps need the logs.
   constexpr float kLowestRows = 150;
   stage.rows = selection.stage.rows && (area.h >= kLowestRows || selection.guide.is_answer());
   stage.decision = shown_decision(frame, selection, ui, options.differing);

@@ -18,8 +18,8 @@ bool is_quoted_body(std::string_view text);
 class MailSink {
  public:
   virtual ~MailSink() = default;
-  // `file` is the name of an attachment, or empty for the mail's own text. Images, fonts, styles and signatures are left
-  // out.
+  // `file` is the name of an attachment, or empty for the mail's own text. Images, fonts, styles and signatures are
+  // left out.
   virtual void begin_part(const std::string& file) = 0;
   // `line` is the number of the mail's line that the bytes come from.
   virtual void add_to_part(std::string_view bytes, std::uint64_t line) = 0;

@@ -1,7 +1,7 @@
 #pragma once
-// AnswerPosition: where a reader is in an answer or a round, and what they have done there. It is all the state that the
-// player has, and a link expresses all of it, so a reload, the browser's Back and a return from the laboratory lead to
-// the same card.
+// AnswerPosition: where a reader is in an answer or a round, and what they have done there. It is all the state that
+// the player has, and a link expresses all of it, so a reload, the browser's Back and a return from the laboratory
+// lead to the same card.
 
 #include <cstddef>
 #include <cstdint>
@@ -19,7 +19,7 @@ struct AnswerPosition {
   enum class Solver : std::uint8_t { Unknown, Reader, ShowMe };
 
   std::size_t variant = 0;  // "&without", "&position=3"
-  // "&step=2", but counted from 0. nullopt: a round's opening, the end of `moves`, or else the run plays from its start.
+  // "&step=2", counted from 0. nullopt: a round's opening, the end of `moves`, or else the run plays from its start.
   std::optional<std::size_t> step{};
 
   // Only in a round with a puzzle.

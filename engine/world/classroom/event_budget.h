@@ -14,8 +14,8 @@
 
 namespace raftarium::classroom {
 
-// Counts the events of one run. A value of a megabyte, or a message with a thousand entries, takes the time and the memory
-// of many heartbeats, so their bytes count as events too.
+// Counts the events of one run. A value of a megabyte, or a message with a thousand entries, takes the time and the
+// memory of many heartbeats, so their bytes count as events too.
 class EventCounter {
  public:
   explicit EventCounter(const sim::World& world)

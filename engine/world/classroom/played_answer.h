@@ -2,8 +2,8 @@
 // PlayedAnswer: what a position in an answer stands for. The player, videos and the check of links all get their runs
 // from here, so none of them can meet a position that the others have not allowed.
 //
-// Invariants: `position.variant` and `position.step` exist in `spec`, and `run` has an end for each step of that variant.
-// There is an attack if the position has moves, and only a winning one leads on to an option.
+// Invariants: `position.variant` and `position.step` exist in `spec`, and `run` has an end for each step of that
+// variant. There is an attack if the position has moves, and only a winning one leads on to an option.
 
 #include <cstddef>
 #include <memory>

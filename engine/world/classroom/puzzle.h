@@ -1,6 +1,6 @@
 #pragma once
-// Plays a puzzle (lab::Puzzle), which readers and chapters know as the reader's turn in a round. An attack is a sequence
-// of moves from its prepared position.
+// Plays a puzzle (lab::Puzzle), which readers and chapters know as the reader's turn in a round. An attack is a
+// sequence of moves from its prepared position.
 //
 // Time stands still between the moves. After each one it runs for the puzzle's `wait`, and after the last one to the
 // end of the scenario. It stops as soon as the goal is reached.

@@ -38,6 +38,7 @@ raftarium_module(
     scenario/formula.cpp scenario/changeable_rules.cpp scenario/changeable_rules_table.cpp scenario/rule_equivalence.cpp
     telling/rule_verdict.cpp scenario/scripted_cluster.cpp code/source_index.cpp code/code_page.cpp
   HEADERS
+    scenario/lesson_fields.h scenario/servers.h
     scenario/chapter.h scenario/goals.h scenario/moves.h scenario/stage_details.h telling/vote_grounds.h
     scenario/lesson.h scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h scenario/validation.h
     scenario/scenario_json.h scenario/settings.h timeline/action_marks.h

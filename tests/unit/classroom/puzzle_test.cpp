@@ -50,7 +50,8 @@ lab::Chapter all_must_vote(const std::vector<std::pair<std::string, std::string>
   "turn": { "steps": [{ "until": "time >= 300ms", "say": "S1 leads.", "check": "S1.role == leader" }],
     "task": "leave the cluster without a leader.", "allowed": { "crash": 1 }, "solution": ["crash S1"],
     "goal": { "when": "max_term == 4", "says": "One election after another fails." },
-    "stopped": { "steps": [{ "until": "leaders == 1 and max_term > 1", "say": "It works.", "check": "leaders == 1" }] } } }
+    "stopped": { "steps": [
+      { "until": "leaders == 1 and max_term > 1", "say": "It works.", "check": "leaders == 1" }] } } }
 ```
 )md";
   for (const auto& [from, to] : edits) text.replace(text.find(from), from.size(), to);
@@ -78,7 +79,8 @@ const std::vector<std::pair<std::string, std::string>> kSevenServers{
      R"({ "put": 4, "crash": 4, "restart": 4, "timeout": 4, "isolate": 4, "heal": 4, "drop": 4 })"},
     {R"(["crash S1"])", R"(["timeout S7", "isolate S7", "heal S7", "crash S1"])"},
     {R"("when": "max_term == 4")",
-     R"x("when": "max_term >= 8 and S1.process == crashed and count(process == crashed) == 1 and count(minority) <= 1 and all(last == 0)")x"}};
+     R"x("when": "max_term >= 8 and S1.process == crashed and count(process == crashed) == 1 )x"
+     R"x(and count(minority) <= 1 and all(last == 0)")x"}};
 
 constexpr const char* kStillTwoLeaders =
     R"("steps": [{ "until": "leaders == 2", "say": "Two.", "check": "leaders == 2" }])";

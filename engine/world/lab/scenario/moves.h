@@ -42,7 +42,7 @@ using Moves = std::vector<Move>;
 // Not for a world: it only names the move.
 sim::Command command_of(const Move& move);
 
-// In a file: "heal S1" or "drop S1 S5", or the move's label, or its button and its server. Only the case of names matters.
+// In a file: "heal S1" or "drop S1 S5", or the move's label or button. Only the case of names matters.
 std::optional<Move> parse_move(std::string_view text, const sim::Names& names = {});
 // A link has dots in place of the spaces, and dashes between the moves.
 std::optional<Moves> moves_in_link(std::string_view text);
