@@ -51,6 +51,9 @@ void Sharing::share_task() {
   if (!link) return bench_.say(link.error().message, true);
   bench_.notices().copy(host_.share, *link, "Link", bench_.is_exercising() ? text::kSharedWithoutWork : "",
                         bench_.activity().position_to_share().remark);
+  // The page puts a shared link into its address, but a reload needs the reader's progress too.
+  if (bench_.activity().position_to_share().query != bench_.activity().position_in_link())
+    told_position_.clear();
 }
 
 // Refuses a task when it is chosen, and not only when the teacher has finished.

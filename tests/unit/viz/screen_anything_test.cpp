@@ -82,6 +82,7 @@ TEST_SUITE("anything") {
          "load ?answer=invent-attack&step=3 | press card.next | press card.next | press answer.laboratory | "
          "press answer.watch",
          "load ?answer=invent-terms&challenge&position=5",
+         "load ?answer=invent-commit&moves= | press card.show | share | reload",
          "prefer screen-reader | load ?answer=invent-copies&position=2 | press network | press menu.put | undo-redo"}) {
       BrowserTab tab({});
       for (const Gesture& gesture : gestures_in(line)) REQUIRE_MESSAGE(perform(gesture, tab) == "", line);
