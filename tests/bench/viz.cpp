@@ -207,6 +207,8 @@ class Context {
 
 // Measures at the last write, when all panels are full, with each tab of the dock.
 void measure_load(const Load& load, bench::Goal goal, bench::Report& report, int repeats) {
+  goal.direction =
+      bench::Direction::LowerIsBetter;  // also without a limit, or the ratios would be inverted
   const std::string what = std::to_string(load.members) + " members, " +
                            std::to_string(load.before + load.writes) + " entries: ";
   const auto wanted = [&](const char* tab) { return report.wants(what + tab); };
