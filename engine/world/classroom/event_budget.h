@@ -19,18 +19,23 @@ namespace raftarium::classroom {
 class EventCounter {
  public:
   explicit EventCounter(const sim::World& world)
-      : steps_(world.steps()), bytes_(world.bytes_in_flight()), requests_(world.requests().size()) {}
+      : steps_(world.steps()), requests_(world.requests().size()) {
+    for (const auto& [id, flight] : world.flights()) flight_ = id;
+  }
 
   // Call it after each step or instant. Returns the events since the last call.
   std::uint64_t count(const sim::World& world) {
     constexpr std::size_t kBytesPerEvent = 256;
-    const std::size_t bytes = world.bytes_in_flight();
-    std::uint64_t moved = std::max(bytes, bytes_) - std::min(bytes, bytes_);
+    constexpr std::size_t kBytesPerEntry = 64;  // not its sizeof, which differs in WebAssembly
+    std::uint64_t moved = 0;
+    for (auto at = world.flights().upper_bound(flight_); at != world.flights().end(); ++at) {
+      flight_ = at->first;
+      moved += at->second.message.entries.size() * kBytesPerEntry;
+    }
     for (; requests_ < world.requests().size(); ++requests_)
       moved += world.requests()[requests_].command.value.size() * world.members().size();
     const std::uint64_t events = world.steps() - steps_ + moved / kBytesPerEvent;
     steps_ = world.steps();
-    bytes_ = bytes;
     total_ += events;
     return events;
   }
@@ -38,8 +43,8 @@ class EventCounter {
 
  private:
   std::uint64_t steps_;
-  std::size_t bytes_;
   std::size_t requests_;
+  std::uint64_t flight_ = 0;  // id of the last message that was counted
   std::uint64_t total_ = 0;
 };
 
