@@ -22,6 +22,7 @@ raftarium_module(
     telling/narration_damage.cpp telling/narration_fold.cpp telling/narration_raft.cpp telling/narration_restart.cpp
     telling/narration_waits.cpp telling/rules.cpp
     telling/backlogs.cpp telling/campaigns.cpp telling/ground_truth.cpp telling/livelock.cpp
+    telling/recoveries.cpp telling/stalls.cpp
     telling/narration_messages.cpp telling/narration_reads.cpp
     timeline/action_tracker.cpp timeline/causes.cpp timeline/compare.cpp timeline/kept_session.cpp timeline/moments.cpp
     timeline/pending_triggers.cpp timeline/play.cpp timeline/run.cpp timeline/timeline.cpp timeline/trace.cpp
@@ -45,6 +46,7 @@ raftarium_module(
     scenario/action.h scenario/regions.h scenario/rollout.h scenario/sites.h scenario/trigger.h
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
     telling/backlogs.h telling/campaigns.h telling/livelock.h telling/narration_waits.h telling/rules.h
+    telling/recoveries.h telling/stalls.h
     timeline/action_tracker.h timeline/causes.h timeline/kept_session.h timeline/moments.h timeline/play.h
     timeline/pending_triggers.h timeline/run.h timeline/timeline.h timeline/trace.h
     scenario/given_settings.h scenario/overriding_actions.h

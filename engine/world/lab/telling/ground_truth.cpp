@@ -52,4 +52,16 @@ bool delivers(const sim::World& world, raft::NodeId from, raft::NodeId to) {
   return world.network().delivers(from, to);
 }
 
+bool reaches(const sim::World& world, raft::NodeId from, raft::NodeId to) {
+  return to.value() <= world.config().members && world.process(to) == sim::ProcessState::Running &&
+         (from == to || (delivers(world, from, to) && delivers(world, to, from)));
+}
+
+bool reaches_majority(const sim::World& world, raft::NodeId node) {
+  return sim::is_quorum(world.member(node).node().conf_state(),
+                        [&](raft::NodeId voter) { return reaches(world, node, voter); });
+}
+
+bool follows_raft(const sim::World& world) { return !world.bends_rules() && !world.config().bugs.any(); }
+
 }  // namespace raftarium::lab

@@ -24,5 +24,11 @@ bool holds_vote_request(const sim::World& world, raft::NodeId candidate);
 
 // False if no message gets through: the link is cut, clogged, or loses everything.
 bool delivers(const sim::World& world, raft::NodeId from, raft::NodeId to);
+// True if `to` runs, and messages get through in both directions.
+bool reaches(const sim::World& world, raft::NodeId from, raft::NodeId to);
+// By the member's own configuration. REQUIRES: its process exists.
+bool reaches_majority(const sim::World& world, raft::NodeId node);
+// False if changed rules, bug switches or a player's decisions can defy what follows from Raft's rules.
+bool follows_raft(const sim::World& world);
 
 }  // namespace raftarium::lab

@@ -96,7 +96,8 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
   switch (event.kind) {
     case Kind::Acted:
       if (event.message_entries > 0)
-        return Told{about_act(world, memory, *event.command).what, about_torn_entries(event)};
+        return Told{text(world.name(event.node), " loses power in the middle of a write."),
+                    about_torn_entries(event)};
       if (event.transfer_reason == sim::TransferReason::None)
         return about_act(world, memory, *event.command);
       return Told{about_act(world, memory, *event.command).what, why_transfer(world, event)};
@@ -152,28 +153,27 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
                   because(event.refusal, Tense::Past)};
     case Kind::RequestTimedOut: {
       const sim::Request& request = world.requests()[event.request - 1];
+      std::string why = obstacle_at(world, event.node, request);
+      if (!request.is_read())
+        why += text(why.empty() ? "" : " ", "The client cannot know whether the write took effect.");
       return Told{text("The client gets no reply from ", world.name(event.node), " to ",
                        request_text(request), "."),
-                  request.is_read() ? "" : "It cannot know whether the write took effect."};
+                  why};
     }
     case Kind::RequestDone: {
       const sim::Request& request = world.requests()[event.request - 1];
-      if (event.request_state == sim::RequestState::Committed && request.is_read()) {
-        const bool is_unasked_lease = request.by_lease && request.mode == member::ReadMode::Linearizable;
-        return Told{text(request_text(request), is_unasked_lease ? " is served from the lease, and" : "",
-                         " returns: ", sim::told(request), "."),
-                    why_fresh(world, request)};
-      }
+      if (event.request_state == sim::RequestState::Committed && request.is_read())
+        return about_read(world, request);
       if (event.request_state == sim::RequestState::Committed && !request.succeeded) {
         return Told{
-            text(request_text(request), " is rejected by the store."),
+            text("The client's ", request_text(request), " is rejected by the store."),
             text(request.kind == sim::Request::Kind::Swap ? "The key did not have the expected value"
                                                           : "Its fencing token was out of date",
                  " when entry ", request.effect_index(), " was applied.",
                  about_earlier_attempts(world, request))};
       }
       if (event.request_state == sim::RequestState::Committed) {
-        return Told{text(request_text(request), " is acknowledged."),
+        return Told{text("The client's ", request_text(request), " is acknowledged."),
                     text(entry_of_write(request), "; ", world.name(request.answered_by),
                          " has applied it, and the client has the reply after ",
                          about_text(request.done_us - request.sent_us), ".")};
@@ -207,10 +207,12 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
       const bool only_torn = found.torn && found.lost_saves == 0 &&
                              !world.config().bugs.contains(raft::Bug::AckBeforeSync) &&
                              lost_while_down(world, memory, event.node).empty();
-      return Told{text(world.name(event.node), " has repaired its log: ", event.text, "."),
-                  only_torn
-                      ? text(world.name(event.node), " had not acknowledged anything in the torn record.")
-                      : ""};
+      if (!only_torn)
+        return Told{text(world.name(event.node), " has repaired its log: ", event.text, "."), ""};
+      return Told{text(world.name(event.node), " cuts the torn tail off its log."),
+                  text("Checksums show where the last whole write ends. ", world.name(event.node),
+                       " had not acknowledged anything in the torn record. Its recovery reports: ",
+                       event.text, ".")};
     }
     case Kind::StorageFailed:
       return Told{text(world.name(event.node), " halts: ", event.text, "."),
@@ -377,7 +379,7 @@ Topic topic_of(const raft::Event& event) {
   }
 }
 
-Topic topic_of(const sim::Event& event) {
+Topic topic_of(const sim::World& world, const sim::Event& event) {
   using Kind = sim::Event::Kind;
   switch (event.kind) {
     case Kind::Acted:
@@ -387,10 +389,11 @@ Topic topic_of(const sim::Event& event) {
       return sim::is_of_clients(event.command->kind) ? Topic::Request : Topic::Action;
     case Kind::Raft:
       return topic_of(event.raft);
-    case Kind::RequestSent:
+    case Kind::RequestRefused:
+    case Kind::RequestTimedOut:
       return Topic::Retry;
     case Kind::RequestDone:
-      return Topic::Reply;
+      return is_stale(world, world.requests()[event.request - 1]) ? Topic::StaleRead : Topic::Reply;
     case Kind::Recovered:
       return Topic::Recovery;
     case Kind::SnapshotMade:
@@ -398,12 +401,31 @@ Topic topic_of(const sim::Event& event) {
     case Kind::Violated:
       return Topic::Violation;
     case Kind::Lost:
-    case Kind::RequestRefused:
-    case Kind::RequestTimedOut:
+    case Kind::RequestSent:
     case Kind::SnapshotPart:
       return Topic::Detail;
     default:
       return Topic::Other;
+  }
+}
+
+// Sets the fields by which a screen finds the things that the line is about.
+void add_subject(const sim::World& world, const sim::Event& event, StoryLine& line) {
+  using Kind = sim::Event::Kind;
+  line.names = world.config().names;
+  line.is_lost_message = event.kind == Kind::Lost && event.loss != sim::LossReason::NetworkFull;
+  line.is_violation = event.kind == Kind::Violated;
+  line.topic = topic_of(world, event);
+  line.index = event.kind == Kind::SnapshotMade || line.topic == Topic::Crash ? event.message_index
+                                                                              : event.raft.entry.index;
+  line.request = line.topic == Topic::Request ? world.requests().size() : event.request;
+  line.peer = event.raft.peer;
+  if (line.topic == Topic::Request && line.node == raft::kNone) line.node = world.requests().back().at;
+  if (line.topic == Topic::PreVote || line.topic == Topic::Election)
+    line.is_futile = !shortfall_of_reach(world, line.node).empty();
+  if (line.topic == Topic::Restart && world.member(line.node).running()) {
+    line.term = world.member(line.node).node().term();
+    line.index = world.member(line.node).node().last_index();
   }
 }
 
@@ -418,16 +440,7 @@ std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
     const raft::NodeId node = event.kind == sim::Event::Kind::Raft ? event.raft.node : event.node;
     lines.push_back({event.time_us, world.moments(), node, term_of_line(event), line->what, line->why,
                      rule_of_line(world, event), turns(world, event)});
-    lines.back().names = world.config().names;
-    lines.back().is_lost_message =
-        event.kind == sim::Event::Kind::Lost && event.loss != sim::LossReason::NetworkFull;
-    lines.back().is_violation = event.kind == sim::Event::Kind::Violated;
-    lines.back().topic = topic_of(event);
-    lines.back().index =
-        event.kind == sim::Event::Kind::SnapshotMade ? event.message_index : event.raft.entry.index;
-    lines.back().request = lines.back().topic == Topic::Request ? world.requests().size() : event.request;
-    if (lines.back().topic == Topic::Request && node == raft::kNone)
-      lines.back().node = world.requests().back().at;
+    add_subject(world, event, lines.back());
   }
   tell_mistakes(world, lines);
   return lines;

@@ -20,8 +20,9 @@ enum class Topic : std::uint8_t {
   Restart,
   Load,     // clients begin to send many requests
   Request,  // of a single client
-  Retry,
-  Reply,  // a request has ended, also without a reply
+  Retry,    // it was redirected, rejected or not answered
+  Reply,    // it has ended, also without a reply
+  StaleRead,
   Commit,
   PreVote,
   Election,
@@ -32,7 +33,10 @@ enum class Topic : std::uint8_t {
   SnapshotTaken,
   SnapshotSent,
   SnapshotInstalled,
-  Other,  // rare and notable: a membership change, a transfer, a disk failure, a mistake
+  CatchUp,   // a leader sends a follower the entries that it has missed
+  CaughtUp,  // a follower is back, or has those entries
+  Stall,     // the reason why nothing can happen
+  Other,     // rare and notable: a membership change, a transfer, a disk failure, a mistake
   Violation,
 };
 
@@ -53,8 +57,13 @@ struct StoryLine {
   bool is_lost_message = false;
   bool is_violation = false;
   Topic topic = Topic::Detail;
-  raft::Index index{};        // Commit: the entry; Overwrite: the first one; of a snapshot: the last one
-  std::uint64_t request = 0;  // Request, Retry and Reply
+  // Commit: the entry. Overwrite: the first one. Crash: the first torn one, or 0.
+  // Restart, CatchUp and snapshots: the last one.
+  raft::Index index{};
+  std::uint64_t request = 0;  // Request, Retry, Reply and StaleRead
+  raft::NodeId peer{};        // CatchUp and SnapshotSent: the follower
+  bool is_by_hand = false;    // its step is a command of the journal
+  bool is_futile = false;     // PreVote and Election: the server reaches too few voters to win
 };
 
 // An event that the timeline marks.

@@ -188,6 +188,32 @@ Told about_removal(const sim::World& world, raft::NodeId node) {
   return told;
 }
 
+bool may_use_lease(const sim::World& world, const sim::Request& request) {
+  return request.is_read() &&
+         (request.mode == member::ReadMode::Lease || world.config().of(request.at).lease_reads);
+}
+
+// What the server that is asked will do with the request.
+std::string prospect_of(const sim::World& world, const sim::Request& request) {
+  if (std::string obstacle = obstacle_at(world, request.at, request); !obstacle.empty()) return obstacle;
+  if (!request.is_linearizable()) return "That server answers from its own state, and asks nobody.";
+  const sim::WorldConfig& cluster = world.config();
+  const raft::RawNode& core = world.member(request.at).node();
+  const std::string who = world.name(request.at);
+  if (core.role() != raft::Role::Leader) {
+    const bool asks = request.is_read() && cluster.uses(raft::DialectOption::ForwardRequests);
+    return who + (asks ? " is not the leader, so it needs a leader's commit index first."
+                       : " is not the leader.");
+  }
+  if (!request.is_read()) return "A leader appends each write to its log, and sends it to the followers.";
+  if (!follows_raft(world)) return "";
+  if (core.term_of(core.commit()).term != core.term())
+    return who + " has committed nothing in its term, so the read waits for its first commit (§8).";
+  return may_use_lease(world, request)
+             ? ""
+             : "Before a leader answers, a majority must confirm that it still leads.";
+}
+
 Told about_kind(const sim::World& world, const Memory& memory, const sim::Command& command) {
   using Kind = sim::Command::Kind;
   const std::string who = world.name(command.node);
@@ -198,7 +224,7 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
     case Kind::Swap: {
       const sim::Request& request = world.requests().back();
       return {text("A client asks ", world.name(request.at), " to ", request_text(request), "."),
-              command.node == raft::kNone ? "The client believes that this server is the leader." : ""};
+              prospect_of(world, request)};
     }
     case Kind::Load:
       return {
@@ -260,7 +286,7 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
     case Kind::Partition: {
       std::string sides;
       for (const auto& group : sides_of(world, command))
-        sides += (sides.empty() ? "{" : " | {") + names(world, group) + "}";
+        sides += (sides.empty() ? "" : " | ") + names(world, group);
       return {text("The network is partitioned: ", sides, "."), "No messages pass between the groups."};
     }
     case Kind::Drift:
@@ -301,6 +327,34 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
 }
 
 }  // namespace
+
+std::string shortfall_of_reach(const sim::World& world, raft::NodeId node) {
+  if (world.process(node) != sim::ProcessState::Running || !follows_raft(world) ||
+      reaches_majority(world, node))
+    return "";
+  const raft::ConfState& own = world.member(node).node().conf_state();
+  if (!own.voters_outgoing.empty()) return "does not reach a majority of both the old and the new voters.";
+  const auto reached = std::count_if(own.voters.begin(), own.voters.end(),
+                                     [&](raft::NodeId voter) { return reaches(world, node, voter); });
+  return text("reaches only ", reached, " of ", own.voters.size(), " voters, and needs ",
+              own.voters.size() / 2 + 1, ".");
+}
+
+std::string obstacle_at(const sim::World& world, raft::NodeId node, const sim::Request& request) {
+  const std::string who = world.name(node);
+  if (world.process(node) != sim::ProcessState::Running)
+    return who + (world.process(node) == sim::ProcessState::Paused ? " is paused." : " is down.");
+  if (world.config().of(node).blocking_storage &&
+      world.sync_ends_us(node).value_or(0) > world.now_us() + world.config().request_timeout_us / 2)
+    return who + " is blocked by a disk sync.";
+  if (!request.is_linearizable() || may_use_lease(world, request) ||
+      world.member(node).node().role() != raft::Role::Leader)
+    return "";
+  const std::string shortfall = shortfall_of_reach(world, node);
+  if (shortfall.empty()) return "";
+  return text(who, request.is_read() ? " cannot confirm that it still leads: it " : " cannot commit: it ",
+              shortfall);
+}
 
 std::string why_transfer(const sim::World& world, const sim::Event& event) {
   const std::string who = world.name(event.node);

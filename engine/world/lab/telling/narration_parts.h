@@ -43,8 +43,16 @@ std::string message_text(const sim::World& world, raft::NodeId from, raft::NodeI
                          raft::MessageType type, bool rejects);
 // Names the message of a refused action. Empty if the action has none, or if the message is gone.
 std::string which_message(const sim::World& world, const sim::Command& command);
-// Explains how fresh the answer to a read is.
-std::string why_fresh(const sim::World& world, const sim::Request& read);
+// The result of a read, and how fresh it is.
+Told about_read(const sim::World& world, const sim::Request& read);
+// Whether its result lacks a write that was acknowledged before it began.
+bool is_stale(const sim::World& world, const sim::Request& read);
+// "reaches only 2 of 5 voters, and needs 3." Empty if the member does not run, or may reach enough.
+std::string shortfall_of_reach(const sim::World& world, raft::NodeId node);
+// What keeps a member from serving a request, as a sentence. Empty if nothing does.
+std::string obstacle_at(const sim::World& world, raft::NodeId node, const sim::Request& request);
+Told about_snapshot_sent(const sim::World& world, raft::NodeId leader, raft::NodeId peer,
+                         raft::Index index);
 // Explains a leadership transfer that no action has asked for. REQUIRES: the event has a transfer_reason.
 std::string why_transfer(const sim::World& world, const sim::Event& event);
 enum class Tense : bool { Present, Past };

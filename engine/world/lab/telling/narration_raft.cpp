@@ -5,6 +5,7 @@
 #include <cctype>
 
 #include "base/text.h"
+#include "kv/command.h"
 #include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 #include "sim/quorum.h"
@@ -333,13 +334,20 @@ std::string about_removal(const sim::World& world, const Memory& memory, raft::N
               " was forced to start.");
 }
 
+// Comes before any other reason of a campaign.
+std::string why_futile(const sim::World& world, raft::NodeId node) {
+  const std::string shortfall = shortfall_of_reach(world, node);
+  return shortfall.empty() ? "" : text("It cannot win: it ", shortfall, " ");
+}
+
 std::string why_it_asks(const sim::World& world, const Around& around) {
   const char* timer = around.follows(sim::Command::Kind::Timeout)
                           ? "It was forced to time out."
                           : "It has not heard from a leader in time.";
-  return text(timer, world.config().bugs.contains(raft::Bug::PreVoteRaisesTerm)
-                         ? " With this bug switch, even a pre-vote can raise other servers' terms."
-                         : " A pre-vote only asks whether it could win, and starts no new term.");
+  return text(world.config().bugs.contains(raft::Bug::PreVoteRaisesTerm)
+                  ? "With this bug switch, even a pre-vote can raise other servers' terms. "
+                  : "A pre-vote only asks whether it could win, and starts no new term. ",
+              timer);
 }
 
 Told about_commit_from_votes(const sim::World& world, const sim::Event& event) {
@@ -353,6 +361,32 @@ Told about_commit_from_votes(const sim::World& world, const sim::Event& event) {
       "The newly committed entries include a configuration change."};
 }
 
+// "x=1 at index 3" for a short command of the leader's own term, and otherwise "entry 3 of term 2".
+std::string committed_entry_text(const raft::RawNode& leader, raft::EntryId id) {
+  constexpr std::size_t kMaxBytes = 24;
+  if (id.term == leader.term() && id.index >= leader.first_index()) {
+    const auto found = leader.entries(id.index, id.index + 1, raft::kNoLimit);
+    const bool is_command = !found.entries.empty() && found.entries.front().type == raft::EntryType::Normal;
+    if (is_command && found.entries.front().data.empty())
+      return text("its no-op entry at index ", id.index);
+    if (const auto command = is_command ? kv::decode(found.entries.front().data) : base::Error{}) {
+      if (const std::string words = kv::describe(*command); words.size() <= kMaxBytes)
+        return text(words, " at index ", id.index);
+    }
+  }
+  return log_end(id);
+}
+
+// REQUIRES: the holders are a majority of a configuration that is not joint.
+std::string why_enough(const raft::Status& leader, raft::Index index) {
+  const std::vector<raft::NodeId>& voters = leader.conf_state.voters;
+  if (voters == std::vector{leader.id}) return "It is the only voter, so its own copy is enough.";
+  const auto count = std::count_if(voters.begin(), voters.end(), [&](raft::NodeId voter) {
+    return is_known_to_hold(leader, voter, index);
+  });
+  return text(count, " of ", voters.size(), " copies were enough, because that is a majority.");
+}
+
 Line about_commit(const sim::World& world, const sim::Event& event) {
   const raft::Event& e = event.raft;
   if (is_commit_from_votes(e)) return about_commit_from_votes(world, event);
@@ -363,8 +397,9 @@ Line about_commit(const sim::World& world, const sim::Event& event) {
   // A leader may commit entries of earlier terms.
   const auto own = world.member(e.node).node().term_of(e.entry.index);
   const raft::Term term = own.error == raft::StorageError::None ? own.term : e.entry.term;
+  const raft::RawNode& core = world.member(e.node).node();
   const std::string what =
-      text(world.name(e.node), " commits entry ", e.entry.index, " of term ", term, ".");
+      text(world.name(e.node), " commits ", committed_entry_text(core, {term, e.entry.index}), ".");
   const bool miscounts = world.config().bugs.contains(raft::Bug::JointUnion);
   const bool changes = Around(world, event).later(RaftKind::ConfigurationChanged);
   if (changes && miscounts)
@@ -390,6 +425,12 @@ Line about_commit(const sim::World& world, const sim::Event& event) {
     return Told{what, text("It is known to be replicated on ", holders,
                            ", but its term is older than the leader's, ", e.term,
                            ": another leader may still overwrite it (§5.4.2).")};
+  if (has_quorum && leader.conf_state.voters_outgoing.empty()) {
+    const raft::Term before = core.term_of(e.entry.index - 1).term;
+    return Told{what,
+                why_enough(leader, e.entry.index) +
+                    (!before.is_zero() && before < term ? " This also commits all earlier entries." : "")};
+  }
   return Told{
       what, text("It is known to be replicated on ", holders, "; this also commits all earlier entries.")};
 }
@@ -440,6 +481,10 @@ std::string why_snapshot(const sim::World& world, const raft::Event& e) {
                 world.name(e.node), ".");
   if (still_holds(world, e, status.first_index - 1))
     return "The follower already has the compacted entries, but a rejection made the leader go back to them.";
+  const member::Member& peer = world.member(e.peer);
+  if (peer.running() && peer.node().last_index() + 1 < status.first_index)
+    return text(world.name(e.peer), " needs entry ", peer.node().last_index() + 1, ", which ",
+                world.name(e.node), " has compacted away.");
   return "The entries that the follower needs have been compacted.";
 }
 
@@ -488,7 +533,7 @@ Told about_left(const sim::World& world, const raft::Event& e) {
 
 Told about_truncation(const sim::World& world, const raft::Event& e) {
   const bool leads = leads_term(world, e.peer, e.term);
-  return {text(world.name(e.node), " truncates its log from index ", e.entry.index, "."),
+  return {text(world.name(e.node), "'s log is overwritten from index ", e.entry.index, " on."),
           text("It did not know any of those entries to be committed, and ", world.name(e.peer), ", which ",
                leads ? "leads" : "led", " term ", e.term, ", ", leads ? "has" : "had",
                " conflicting entries there (§5.3).")};
@@ -520,7 +565,32 @@ Told about_lost_quorum(const sim::World& world, const raft::Event& e) {
   return {text(world.name(e.node), " steps down as leader of term ", e.term, "."), why};
 }
 
+Told about_win(const sim::World& world, const raft::Event& e) {
+  std::string why = text("That is ",
+                         quorum_text(world.member(e.node).status().conf_state,
+                                     [&](raft::NodeId voter) { return contains(e.voters, voter); }),
+                         ".");
+  for (const raft::NodeId other : world.members()) {
+    if (world.process(other) != sim::ProcessState::Running) continue;
+    const raft::RawNode& core = world.member(other).node();
+    if (core.role() == raft::Role::Leader && core.term() < e.term)
+      why += text(" ", world.name(other), " has not heard of it, and still acts as the leader of term ",
+                  core.term(), ".");
+  }
+  return {text(world.name(e.node), " wins term ", e.term, " with ",
+               e.voters.size() == 1 ? "the vote" : "votes", " from ", names(world, e.voters), "."),
+          text(why, " The winner's log ", extent_of_log(e.last), ".")};
+}
+
 }  // namespace
+
+Told about_snapshot_sent(const sim::World& world, raft::NodeId leader, raft::NodeId peer,
+                         raft::Index index) {
+  return {
+      text(world.name(leader), " sends ", world.name(peer), " a snapshot through index ", index, "."),
+      why_snapshot(world,
+                   {.node = leader, .term = world.member(leader).status().hard_state.term, .peer = peer})};
+}
 
 std::string because(raft::Refusal refusal, Tense tense) {
   struct Reason {
@@ -556,19 +626,21 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
   const Around around(world, event);
   switch (e.kind) {
     case RaftKind::BecamePreCandidate:
-      return Told{text(who, " starts a pre-vote for term ", e.term + 1, "."),
-                  why_it_asks(world, around) + about_removal(world, memory, e.node)};
+      return Told{
+          text(who, " starts a pre-vote for term ", e.term + 1, "."),
+          why_futile(world, e.node) + why_it_asks(world, around) + about_removal(world, memory, e.node)};
     case RaftKind::BecameCandidate:
       return Told{text(who, " starts an election for term ", e.term, "."),
-                  why_it_stands(world, around, memory, e.node) +
+                  why_futile(world, e.node) + why_it_stands(world, around, memory, e.node) +
                       (holds_vote_request(world, e.node) ? " Its RequestVote waits for the sync." : "") +
                       about_removal(world, memory, e.node)};
     case RaftKind::BecameLeader:
-      return Told{text(who, " wins term ", e.term, " with ", e.voters.size() == 1 ? "the vote" : "votes",
-                       " from ", names(world, e.voters), "."),
-                  text(quorum_text(world.member(e.node).status().conf_state,
-                                   [&](raft::NodeId voter) { return contains(e.voters, voter); }),
-                       "; its log ", extent_of_log(e.last), ".")};
+      return about_win(world, e);
+    case RaftKind::MessageIgnored:
+      if (e.message_type != raft::MessageType::MsgSnap || e.refusal != raft::Refusal::StaleTerm)
+        return std::nullopt;
+      return Told{text(who, " ignores a snapshot from ", world.name(e.peer), "."),
+                  text("It was sent in an earlier term than ", e.term, ".")};
     case RaftKind::VoteRefused:
       return refused_vote(world, memory, event);
     case RaftKind::QuorumLost:
@@ -590,12 +662,13 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
     case RaftKind::ConfChangeRefused:
       return about_refused_change(world, e);
     case RaftKind::SnapshotSent:
-      return Told{
-          text(who, " sends ", world.name(e.peer), " a snapshot through index ", e.entry.index, "."),
-          why_snapshot(world, e)};
-    case RaftKind::SnapshotRestored:
+      return about_snapshot_sent(world, e.node, e.peer, e.entry.index);
+    case RaftKind::SnapshotRestored: {
+      const std::string discarded = about_discarded(memory.discarded(e.node), e.entry.index);
       return Told{text(who, " installs a snapshot through index ", e.entry.index, "."),
-                  about_discarded(memory.discarded(e.node), e.entry.index)};
+                  text("The snapshot has the result of all those entries, so it replaces them.",
+                       discarded.empty() ? "" : " ", discarded)};
+    }
     case RaftKind::TransferStarted:
       return Told{text(who, " starts transferring leadership to ", world.name(e.peer), "."),
                   text("It accepts no writes during the transfer. ", world.name(e.peer),

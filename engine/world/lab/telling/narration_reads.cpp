@@ -70,19 +70,23 @@ bool is_missing_from(const sim::World& world, const sim::Request& read, const si
   return !command.ok() || command->client != write.command.client;
 }
 
-std::string about_missed_write(const sim::World& world, const sim::Request& read) {
+// The acknowledged write that the read's result lacks, or null.
+const sim::Request* missed_write(const sim::World& world, const sim::Request& read) {
   const bool may_miss = read.is_linearizable() ? !world.violations().empty() : read.index < read.floor;
   const sim::Request* write = may_miss ? write_before(world, read) : nullptr;
-  if (write == nullptr) return "";
+  if (write == nullptr) return nullptr;
   const bool shows_it = write->kind == sim::Request::Kind::Delete
                             ? !read.found
                             : read.found && read.value == write->written();
-  if (shows_it || !is_missing_from(world, read, *write)) return "";
+  return shows_it || !is_missing_from(world, read, *write) ? nullptr : write;
+}
+
+std::string about_missed_write(const sim::World& world, const sim::Request& read) {
+  const sim::Request* write = missed_write(world, read);
+  if (write == nullptr) return "";
   return text(" The result misses ", request_text(*write),
               ", which was acknowledged before the read began.");
 }
-
-}  // namespace
 
 std::string why_fresh(const sim::World& world, const sim::Request& read) {
   if (read.mode == member::ReadMode::Serializable) {
@@ -101,6 +105,21 @@ std::string why_fresh(const sim::World& world, const sim::Request& read) {
               read.mode == member::ReadMode::Lease
                   ? ""
                   : " The setting lease_reads replaces ReadIndex with the lease.");
+}
+
+}  // namespace
+
+bool is_stale(const sim::World& world, const sim::Request& read) {
+  return read.is_read() && read.state == sim::RequestState::Committed &&
+         missed_write(world, read) != nullptr;
+}
+
+Told about_read(const sim::World& world, const sim::Request& read) {
+  const bool is_unasked_lease = read.by_lease && read.mode == member::ReadMode::Linearizable;
+  return {text(is_stale(world, read) ? "Stale read: the" : "The", " client's ", request_text(read),
+               is_unasked_lease ? " is served from the lease, and" : "",
+               read.found ? text(" returns ", sim::told(read), ".") : " finds no value."),
+          why_fresh(world, read)};
 }
 
 }  // namespace raftarium::lab

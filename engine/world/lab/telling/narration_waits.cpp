@@ -339,7 +339,7 @@ void withhold_reason(const sim::World& world, StoryLine& line) {
 
 }  // namespace
 
-std::vector<StoryLine> Waits::look(const sim::World& world) {
+std::vector<StoryLine> Waits::look(const sim::World& world, const Memory& memory) {
   std::vector<StoryLine> lines;
   const sim::TimeUs now = world.now_us();
   for (const sim::Event& event : world.events()) {
@@ -351,7 +351,6 @@ std::vector<StoryLine> Waits::look(const sim::World& world) {
       if (std::exchange(still_.told, 0) > 0) still_.untold_since_us = now;
     }
   }
-  note_syncs(world);
   // A deposed leader's uncommitted entries are not what the cluster waits for.
   NodeId leader = world.leader();
   const bool deposed = leader != raft::kNone && is_deposed(world, leader);
@@ -377,12 +376,16 @@ std::vector<StoryLine> Waits::look(const sim::World& world) {
     if (auto line = about_request(world, event)) lines.push_back(std::move(*line));
   }
   for (StoryLine& line : lines) withhold_reason(world, line);
+  note_syncs(world, lines);
+  for (StoryLine& line : lines) line.topic = Topic::Stall;
+  stalls_.look(world, lines);
+  recoveries_.look(world, memory, leader_, lines);
   backlogs_.look(world, leader_, lines);
   if (auto line = livelock_.look(world)) lines.push_back(std::move(*line));
   return lines;
 }
 
-void Waits::note_syncs(const sim::World& world) {
+void Waits::note_syncs(const sim::World& world, std::vector<StoryLine>& lines) {
   for (std::size_t i = 1; i <= world.config().members; ++i) {
     const NodeId node(i);
     if (world.process(node) == sim::ProcessState::Crashed) slow_syncs_.erase(node);
@@ -390,7 +393,16 @@ void Waits::note_syncs(const sim::World& world) {
     // A round needs two syncs: the candidate's and the voter's.
     if (!ends_us || 2 * (*ends_us - world.now_us()) < world.config().of(node).shortest_election_us())
       continue;
-    if (SlowSync& sync = slow_syncs_[node]; sync.ends_us != *ends_us) sync = {world.now_us(), *ends_us};
+    SlowSync& sync = slow_syncs_[node];
+    if (sync.ends_us == *ends_us) continue;
+    // One blocking sync after another is one stall.
+    const bool is_new = sync.ends_us == 0 || sync.ends_us + (*ends_us - world.now_us()) < world.now_us();
+    sync = {world.now_us(), *ends_us};
+    if (is_new && is_blocked_on_disk(world, node) &&
+        *ends_us - world.now_us() >= world.config().of(node).shortest_election_us())
+      lines.push_back(line_now(world, node, world.member(node).node().term(),
+                               text(world.name(node), " is blocked by a disk sync."),
+                               "Until the sync ends, it handles no message, and its timers stand still."));
   }
 }
 
@@ -437,6 +449,7 @@ void Waits::pass_time(const sim::World& world, const Memory& memory, sim::TimeUs
     const sim::TimeUs told_us = due_us_;
     lines.push_back(leader_ == raft::kNone ? about_election(world, memory) : about_commit(world));
     lines.back().time_us = told_us;
+    lines.back().topic = Topic::Stall;
     withhold_reason(world, lines.back());
     ++still_.told;
     plan(world);
@@ -477,6 +490,9 @@ std::optional<StoryLine> Waits::about_request(const sim::World& world, const sim
   if (is_leader_busy && still_.told == 0) add(leader_);
   // Other requests move on to the next member.
   if (request.target != raft::kNone && request.target != leader_) add(request.target);
+  if (event.node != leader_ && is_blocked_on_disk(world, event.node) &&
+      !raft::contains(obstacles[Obstacle::Disk], event.node))
+    obstacles[Obstacle::Disk].push_back(event.node);
   const bool awaits_write = !world.config().no_op_entry && !world.config().has_no_op_on_demand() &&
                             request.is_read() && needs_majority &&
                             leader.term_of(leader.last_index()).term != term_;
@@ -537,13 +553,17 @@ StoryLine Waits::about_election(const sim::World& world, const Memory& memory) c
   const member::Member* informed = best_informed(world);
   if (informed == nullptr) return line({}, " No server is running.");
   const Nodes in_force = voters_of(informed->status().conf_state);
-  // Choose the failed election round that got the most votes. A member that wins a pre-vote begins another round.
+  // Choose the failed election round that got the most votes, of a candidate that can reach a majority if there is one.
+  // A member that wins a pre-vote begins another round.
+  const auto rank_of = [&](const Campaigns::Round& round) {
+    return std::pair(reaches_majority(world, round.candidate), round.yes.size());
+  };
   const std::vector<Campaigns::Round> rounds = campaigns_.rounds();
   const Campaigns::Round* best = nullptr;
   for (const Campaigns::Round& round : rounds) {
-    const bool better = best == nullptr || best->yes.size() < round.yes.size();
-    if (!better || !raft::contains(in_force, round.candidate)) continue;
+    if (!raft::contains(in_force, round.candidate)) continue;
     if (world.process(round.candidate) != sim::ProcessState::Running) continue;
+    if (best != nullptr && rank_of(*best) >= rank_of(round)) continue;
     // A candidate needs a majority of its own configuration.
     if (!is_majority(world.member(round.candidate).status().conf_state, round.yes)) best = &round;
   }

@@ -14,6 +14,8 @@
 #include "lab/telling/campaigns.h"
 #include "lab/telling/livelock.h"
 #include "lab/telling/narration.h"
+#include "lab/telling/recoveries.h"
+#include "lab/telling/stalls.h"
 
 namespace raftarium::lab {
 
@@ -21,9 +23,9 @@ namespace raftarium::lab {
 // the same.
 class Waits {
  public:
-  // Notes the last step of `world`, and returns its lines, usually none: a lost log, a stuck request, a backlog or a
-  // livelock.
-  std::vector<StoryLine> look(const sim::World& world);
+  // Notes the last step of `world`, and returns its lines, usually none: a recovery, a stall, a lost log, a stuck
+  // request, a backlog or a livelock.
+  std::vector<StoryLine> look(const sim::World& world, const Memory& memory);
   // Whether a wait will be told if nothing changes.
   bool is_pending() const { return due_us_ != kNever; }
   // Call this before the clock moves on to `time_us`. Appends the lines that are due before then. Each situation is
@@ -51,7 +53,7 @@ class Waits {
   };
 
   void plan(const sim::World& world);
-  void note_syncs(const sim::World& world);
+  void note_syncs(const sim::World& world, std::vector<StoryLine>& lines);
   std::string slow_syncs_text(const sim::World& world, const std::vector<raft::NodeId>& voters) const;
   std::optional<StoryLine> about_request(const sim::World& world, const sim::Event& event);
   std::optional<StoryLine> about_lost_log(const sim::World& world, const sim::Event& event);
@@ -61,6 +63,8 @@ class Waits {
   Backlogs backlogs_;
   Campaigns campaigns_;
   Livelock livelock_;
+  Recoveries recoveries_;
+  Stalls stalls_;
   raft::NodeId leader_;  // none if the only leaders are deposed
   raft::Term term_;
   raft::Index commit_;

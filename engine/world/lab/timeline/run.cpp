@@ -109,7 +109,7 @@ void Run::step(const Journal& journal) {
   if (item != nullptr && item->time_us <= world_.next_due_us()) {
     advance_to(item->time_us);
     // Refused only if the world differs from the recorded one, which the digest reveals.
-    if (world_.apply(item->command, item->action).ok()) return look();
+    if (world_.apply(item->command, item->action).ok()) return look(true);
   } else if (item != nullptr && item->action != 0 && world_.config().has("recorded_times")) {
     // An edited recording may have more events than it had. Its action then waits for its time.
     world_.schedule(item->time_us, item->command, item->action);
@@ -124,11 +124,12 @@ void Run::run_until(sim::TimeUs time_us, const Journal& journal) {
 
 base::Status Run::act(const sim::Command& command) {
   auto status = world_.apply(command);
-  if (status.ok()) look();
+  if (status.ok()) look(true);
   return status;
 }
 
-void Run::look() {
+void Run::look(bool is_by_hand) {
+  is_by_hand_ = is_by_hand;
   waited_.clear();
   before_moment_.clear();
   if (world_.events().empty()) return;
@@ -136,7 +137,7 @@ void Run::look() {
   if (!telling_) return pull_triggers();
   memory_.note(world_);
   before_moment_.swap(since_moment_);
-  waited_ = waits_.look(world_);
+  waited_ = waits_.look(world_, memory_);
   pull_triggers();
   moments_.look(scenario_->moments, world_);
 }
@@ -168,6 +169,7 @@ void Run::tell_end(MomentTeller& teller, const MomentTeller::Tell& tell) const {
 
 std::vector<StoryLine> Run::story() const {
   std::vector<StoryLine> lines = narrate(world_, memory_);
+  for (StoryLine& line : lines) line.is_by_hand = is_by_hand_;
   const std::vector<std::uint32_t>& displaced = world_.displaced_actions();
   if (!lines.empty() && !displaced.empty() && !world_.events().empty()) {
     const std::uint32_t action = world_.events().front().action;

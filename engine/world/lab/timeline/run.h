@@ -98,7 +98,7 @@ class Run {
  private:
   Run(std::shared_ptr<const Scenario> scenario, sim::World world);
   // Call this after each step and each command.
-  void look();
+  void look(bool is_by_hand = false);
   // Call this before the clock moves on.
   void pass_time(sim::TimeUs time_us);
   void pull_triggers();
@@ -114,6 +114,7 @@ class Run {
   std::vector<StoryLine> waited_;  // waiting lines of the last step
   std::vector<StoryLine> before_moment_;
   std::vector<StoryLine> since_moment_;
+  bool is_by_hand_ = false;  // the last step is a command of the journal
   bool telling_ = true;
   bool tracking_ = true;
 };

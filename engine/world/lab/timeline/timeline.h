@@ -102,7 +102,8 @@ class Timeline {
   // The scenario of the current branch, and that of the first one.
   const Scenario& scenario() const;
   const Scenario& root_scenario() const;
-  // Whether the current branch plays the scenario that the timeline was made with, unchanged.
+  // The scenario that the timeline was made with, and whether the current branch plays it unchanged.
+  const Scenario& original() const;
   bool plays_original() const;
   // The whole current branch as a plain scenario, in which actions by hand have a time and a place instead of a
   // step. It plays the same events. An action on the leader of its moment names whoever leads then.
@@ -232,8 +233,6 @@ class Timeline {
  private:
   struct Impl;
   explicit Timeline(std::shared_ptr<Impl> impl);
-  // The scenario that the timeline was made with.
-  const Scenario& original() const;
   // `saved`: a copy of scenario(), to be played with `acts`.
   void warn_of_changes(Scenario& saved, const Journal& acts) const;
 
