@@ -12,7 +12,7 @@ raftarium_module(
     drawing/column.cpp drawing/draw.cpp drawing/geometry.cpp drawing/icons.cpp drawing/layout.cpp
     drawing/line_breaks.cpp drawing/listing.cpp drawing/mentions.cpp drawing/prose.cpp drawing/shortened.cpp
     drawing/style.cpp drawing/system_font.cpp drawing/theme.cpp drawing/ui.cpp drawing/words.cpp
-    frame/causality.cpp frame/conflicts.cpp frame/consequence.cpp frame/disk_view.cpp frame/entry_words.cpp
+    frame/causality.cpp frame/conflicts.cpp frame/disk_view.cpp frame/entry_words.cpp
     frame/find.cpp frame/frame.cpp frame/frame_json.cpp frame/health.cpp frame/linearization.cpp frame/lit_rules.cpp
     frame/log_past.cpp frame/mechanisms.cpp frame/message_words.cpp frame/metrics.cpp frame/next.cpp frame/origin.cpp
     frame/progress.cpp frame/quorum.cpp frame/step_weight.cpp frame/stored_log.cpp frame/summary.cpp frame/veil.cpp
@@ -23,16 +23,18 @@ raftarium_module(
     actions/forms.cpp actions/held_keys.cpp actions/keyboard.cpp actions/library.cpp actions/link_view.cpp
     actions/log_table.cpp actions/offers.cpp actions/offers_chance.cpp actions/palette.cpp actions/playback.cpp
     actions/script_forms.cpp actions/search_results.cpp actions/site_acts.cpp actions/round_look.cpp
-    actions/shown_callouts.cpp actions/step_look.cpp actions/walk.cpp
+    actions/shown_callouts.cpp actions/step_look.cpp actions/suggestions.cpp actions/walk.cpp
     stage/annotations.cpp stage/arrangement.cpp stage/badges.cpp stage/buttons.cpp stage/callouts.cpp stage/caption.cpp
     stage/cells.cpp stage/clients.cpp stage/ideas.cpp
     stage/input.cpp stage/keys.cpp stage/labels.cpp stage/legend.cpp stage/links.cpp
-    stage/logs.cpp stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_row.cpp stage/members.cpp stage/messages.cpp
+    stage/logs.cpp stage/logs_beside.cpp
+    stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_row.cpp stage/members.cpp stage/messages.cpp
     stage/offers.cpp stage/plates.cpp stage/pointers.cpp stage/regions.cpp stage/ring_layout.cpp stage/label_placer.cpp
     stage/rows.cpp stage/shapes.cpp stage/site_layout.cpp stage/sites.cpp stage/stage.cpp stage/tally.cpp
     stage/disks.cpp stage/words.cpp
-    panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/topbar.cpp panels/bars/transport.cpp
-    panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp panels/cards/card_suggestions.cpp
+    panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/suggestions.cpp
+    panels/bars/topbar.cpp panels/bars/transport.cpp
+    panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp
     panels/cards/round.cpp panels/cards/step_bar.cpp panels/cards/puzzle.cpp panels/cards/welcome.cpp
     panels/compare/comparison.cpp panels/compare/side_by_side.cpp
     panels/dialogs/details.cpp
@@ -61,9 +63,9 @@ raftarium_module(
     log_editor/answers_panel.cpp log_editor/grid_panel.cpp log_editor/log_editor.cpp log_editor/paste_report.cpp
     log_editor/table_draft.cpp log_editor/table_exercise.cpp
     app/activity.cpp app/answer_activity.cpp app/answer_runner.cpp app/answer_rounds.cpp app/round_card.cpp
-    app/app.cpp app/assigned_scenario_activity.cpp app/chapter_checker.cpp
+    app/app.cpp app/assigned_scenario_activity.cpp app/changed_settings.cpp app/chapter_checker.cpp
     app/catalog.cpp app/comparer.cpp app/counterexample_activity.cpp app/dispatcher.cpp app/document.cpp
-    app/exercise_activity.cpp app/exercising.cpp app/first_play.cpp app/free_play.cpp app/game_activity.cpp
+    app/exercise_activity.cpp app/exercising.cpp app/free_play.cpp app/game_activity.cpp
     app/imported_tasks.cpp app/known_bugs.cpp app/laboratory_panels.cpp app/lesson_activity.cpp app/level_activity.cpp
     app/notices.cpp app/opener.cpp app/question_activity.cpp app/rule_runner.cpp app/scenario_editor.cpp
     app/search_activity.cpp app/session_manager.cpp app/session_store.cpp app/settings_editor.cpp app/sharing.cpp

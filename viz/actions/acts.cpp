@@ -92,6 +92,8 @@ Command next_put(const Frame& frame, raft::NodeId through) {
   // Old requests may have left the frame, so use the highest id and not their number.
   std::uint64_t number = frame.requests.size();
   for (const RequestView& request : frame.requests) number = std::max(number, request.id);
+  number -= static_cast<std::uint64_t>(std::count_if(frame.requests.begin(), frame.requests.end(),
+                                                     [](const RequestView& one) { return one.read; }));
   Command command = about(Command::Kind::Put, through);
   command.key = kClientKey;
   do {

@@ -10,8 +10,8 @@ namespace raftarium::viz {
 namespace {
 
 constexpr double kCrossingS = 1;
-constexpr double kIdleS = 0.7;
 constexpr double kTimerRaceS = 1.8;
+constexpr double kCountdownS = 2.5;  // of CheckQuorum
 constexpr double kBetweenTermsS = 1.3;
 constexpr double kBetweenRepliesS = 0.35;
 
@@ -58,7 +58,7 @@ bool brings_counted_reply(const sim::World& world, const Focus& focus) {
   const sim::Event& event = world.events().front();
   const bool is_of_read = focus.kind == Focus::Kind::Request && focus.request != 0 &&
                           world.requests()[static_cast<std::size_t>(focus.request - 1)].is_read();
-  return traits_of(focus.kind).counts_replies && event.kind == sim::Event::Kind::Delivered &&
+  return traits_of(focus.kind).counts_replies() && event.kind == sim::Event::Kind::Delivered &&
          raft::is_response(event.message_type) &&
          (is_of_read || event.apparent_type() != raft::MessageType::MsgHeartbeatResp) &&
          world.members().size() <= kMaxVoters;
@@ -87,35 +87,21 @@ void AutoSpeed::look_ahead(const lab::Timeline& timeline, std::int64_t stop_us) 
     const sim::Event& event = world.events().front();
     const bool arrives =
         event.kind == sim::Event::Kind::Delivered || event.kind == sim::Event::Kind::SnapshotPart;
-    target_ =
-        Target{world.now_us(), arrives ? crossing_us(world, event.peer, event.node) : 0,
-               event.kind == sim::Event::Kind::Raft && loses_leader(timeline.world(), world, event.node)};
+    target_ = Target{world.now_us(), arrives ? crossing_us(world, event.peer, event.node) : 0};
+    if (event.kind == sim::Event::Kind::Raft && loses_leader(timeline.world(), world, event.node))
+      target_->idle_s = event.raft.kind == raft::Event::Kind::QuorumLost ? kCountdownS : kTimerRaceS;
     return ahead_.reset();
   }
   // It is far away, so there is no need to wait for it.
   if (plan_us) target_ = Target{world.now_us()};
 }
 
-// How many times quicker than usual.
+// How many times quicker than usual. Each new caption, other than a summary, starts the count again.
 double AutoSpeed::haste(const lab::Timeline& timeline, double real_s) {
   constexpr double kCalmS = 8;  // an election and its first write
   constexpr double kDoublingS = 1.5;
-  constexpr std::int64_t kRecentUs = 2'000'000;
-  constexpr int kMaxTurns = 12;  // in that time; more are no turning points
   constexpr std::size_t kFewClients = 3;
-  const std::vector<lab::Mark>& marks = timeline.marks();
-  auto mark = std::make_reverse_iterator(
-      std::partition_point(marks.begin(), marks.end(),
-                           [&](const lab::Mark& one) { return one.event <= timeline.event_count(); }));
-  int turns = 0;
-  const auto known = turn_;
-  for (; mark != marks.rend() && mark->time_us > now_us_ - kRecentUs; ++mark) {
-    if (mark->kind != lab::Mark::Kind::Commit && mark->kind != lab::Mark::Kind::Mistake && turns++ == 0)
-      turn_ = {mark->event, mark->kind};
-  }
-  // Nor is one election after another.
-  const bool repeats = turn_.second == lab::Mark::Kind::Leader && known.second == turn_.second;
-  if ((turn_ != known && turns <= kMaxTurns && !repeats) || now_us_ < quiet_until_us_) busy_s_ = 0;
+  if (now_us_ < quiet_until_us_) busy_s_ = 0;
   busy_s_ += real_s * (timeline.world().requests_in(sim::RequestState::Waiting) > kFewClients ? 4 : 1);
   return std::exp2(std::clamp((busy_s_ - kCalmS) / kDoublingS, 0.0, 16.0));
 }
@@ -148,7 +134,7 @@ double AutoSpeed::advance(const lab::Timeline& timeline, double real_s, std::int
       kCrossingS;
   const bool idles = idle_us > 0 && (sent_us == 0 || waited_s_ > kCrossingS);
   if (idles) {
-    const double idle_s = target_->is_timeout ? kTimerRaceS : kIdleS;
+    const double idle_s = target_->idle_s;
     waited_s_ = std::max(waited_s_, kCrossingS);
     pace_us = std::max({pace_us, static_cast<double>(target_->crossing_us),
                         idle_us / std::max({real_s, 1e-3, kCrossingS + idle_s - waited_s_})});
@@ -176,7 +162,7 @@ void AutoSpeed::find_cue(const lab::Timeline& timeline, std::int64_t until_us) {
     for (const lab::StoryLine& line : run.story()) {
       // Rivals for one term come together. A server that repeats a pre-vote stays in its term.
       const bool is_campaign = line.topic == lab::Topic::Election || line.topic == lab::Topic::PreVote;
-      picker.add(event_of(line, world, journal));
+      picker.add(event_of(line, world));
       if (is_campaign && (std::exchange(election_term_, line.term) != line.term ||
                           traits_of(picker.focus().kind).lasts == FocusKind::Lasts::Summary))
         found.starts_election = true;

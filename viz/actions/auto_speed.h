@@ -36,7 +36,7 @@ class AutoSpeed {
   struct Target {
     std::int64_t time_us = 0;
     std::int64_t crossing_us = 0;  // of the message that arrives then; 0: none does
-    bool is_timeout = false;       // a follower gives up on its leader
+    double idle_s = 0.7;           // real seconds for the idle time before it
   };
   // A step that time must neither pass within a picture, nor reach too early.
   struct Cue {
@@ -66,8 +66,7 @@ class AutoSpeed {
   std::optional<Target> target_;
   std::int64_t quiet_until_us_ = 0;  // nothing tells until then, so routine steps are the targets
   double waited_s_ = 0;              // for the target
-  double busy_s_ = 0;                // since the last turning point
-  std::pair<std::uint64_t, lab::Mark::Kind> turn_{0, lab::Mark::Kind::Restart};  // its event and kind
+  double busy_s_ = 0;                // since the last caption of a single event
   double factor_ = 0;
   std::optional<Scout> scout_;
   // By the clock, the earliest time for the next one.

@@ -42,13 +42,6 @@ struct Card {
     std::string says;
     bool reached = false;
   };
-  // Something to try, as a button.
-  struct Suggestion {
-    std::string label;
-    bool is_tried;
-    const char* obstacle;  // why it is not possible now; null if it is
-    friend bool operator==(const Suggestion&, const Suggestion&) = default;
-  };
   // The fields of a message, or a server's state.
   struct Facts {
     std::string title;
@@ -98,15 +91,7 @@ struct Card {
   // In a wide window, slides and an exercise's tasks have their buttons above the text or in the player's bar, so that
   // the buttons stay in place. The first visit's card takes the whole window, and that of a game the whole side. The
   // step of an answer is one sentence, its title.
-  enum class Shape : std::uint8_t {
-    Free,
-    Slide,
-    Task,
-    Welcome,
-    Suggestions,
-    Game,
-    Step
-  } shape = Shape::Free;
+  enum class Shape : std::uint8_t { Free, Slide, Task, Welcome, Game, Step } shape = Shape::Free;
   float share = 0;                   // of the lesson that is reached with this step, 0..1
   std::string measure{};             // label of the button that opens an experiment; empty: no button
   bool grid = false;                 // the choices are short, and stand side by side even on a phone
@@ -115,7 +100,6 @@ struct Card {
   std::vector<Facts> facts{};        // the first two side by side, and a third one as a line below them
   std::vector<Log> logs{};
   std::vector<Question> questions{};
-  std::vector<Suggestion> suggestions{};
   std::string finding{};      // heading of the verdict; may be empty
   std::string rule{};         // below the verdict; may be empty
   bool opens_at_top = false;  // otherwise it scrolls to its verdict
@@ -139,7 +123,8 @@ struct Chrome {
   bool can_edit = false;  // the scenario
   bool can_undo = false;
   bool can_redo = false;
-  bool can_ask = false;  // about the present moment
+  bool can_ask = false;            // about the present moment
+  bool can_hide_controls = false;  // the user plays freely, and watches a single run
   bool can_open_chapter = false;
   bool follows_path = false;  // the user is on the course's first path
   View view = View::Watch;

@@ -113,6 +113,7 @@ using ViewCommand = std::variant<ShowView, SetQuestion, SetTable, TakeLogs, Play
 
 // These need no open cluster.
 struct OpenScenario { std::string name; };
+struct ShowMechanism { std::size_t index; };  // in kMechanisms (suggestions.h)
 struct OpenExperiment { std::string name; };
 struct OpenAnswer { std::string id; bool at_puzzle = false; };
 struct OpenCourseItem { classroom::CourseItem item; bool on_first_path; };
@@ -126,7 +127,7 @@ struct SwitchStudent {};
 struct Submit { bool as_link = false; };
 using Opening = std::variant<OpenScenario, OpenExperiment, OpenAnswer, OpenLesson, OpenExercise, OpenSession,
                              ChooseFiles, ShareAssignment, SetStudent, SwitchStudent, Submit, FileCommand,
-                             OpenCourseItem>;
+                             OpenCourseItem, ShowMechanism>;
 
 enum class CardButton : std::uint8_t { Next, Back, Leave, Hint };
 struct ChooseAnswer { std::size_t index; };
@@ -141,6 +142,7 @@ struct Share {};
 struct ShareExercise { std::string file; std::string json; };  // saves it, and copies a link for students
 struct Export { std::string word; };  // of kExports (exports.h)
 struct ToggleTheme {};
+struct ToggleControls {};
 struct ToggleBreakpoint { std::uint32_t bit; };
 struct ToggleSlowMotion {};
 struct Quiz {};
@@ -156,8 +158,8 @@ struct Steering
     : std::variant<cmd::Move, cmd::Pace, cmd::Branching, cmd::ChangeSettings, cmd::RollOutSettings,
                    cmd::RuleCommand, cmd::AnswerCommand, cmd::ScriptCommand, cmd::ViewCommand, cmd::Opening,
                    cmd::CardCommand, cmd::Undo, cmd::Redo, cmd::ToMoment, cmd::Share, cmd::ShareExercise,
-                   cmd::Export, cmd::ToggleTheme, cmd::ToggleBreakpoint, cmd::ToggleSlowMotion, cmd::Quiz,
-                   cmd::BreakThis, cmd::PlayAs, cmd::Say> {
+                   cmd::Export, cmd::ToggleTheme, cmd::ToggleControls, cmd::ToggleBreakpoint,
+                   cmd::ToggleSlowMotion, cmd::Quiz, cmd::BreakThis, cmd::PlayAs, cmd::Say> {
   using variant::variant;
   // Defined in commands.cpp, because they take seconds to compile in each unit that instantiates them.
   Steering(const Steering& other);

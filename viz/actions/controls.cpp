@@ -9,6 +9,7 @@
 #include "base/check.h"
 #include "viz/actions/breakpoints.h"
 #include "viz/actions/library.h"
+#include "viz/actions/suggestions.h"
 #include "viz/actions/walk.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
@@ -61,6 +62,9 @@ std::vector<Control> make_controls() {
               cmd::ToMoment{Direction::Back}},
       Control{"present", "Toggle presentation mode", "Present", text::kPresent, "Q", "",
               Toggle{[](Selection& s) -> bool& { return s.presenting; }}, Needs::Nothing},
+      Control{"controls", "Show all controls, or only the main ones", "All controls",
+              "Settings, the story, other views, and the panels under the stage.", "", "",
+              cmd::ToggleControls{}, Needs::FreePlay},
       Control{"theme", "Toggle dark or light theme", "", "", "D", "", cmd::ToggleTheme{}, Needs::Nothing},
       Control{"share", "Copy a link to this view", "Copy link", text::kShare, "", "", cmd::Share{},
               Needs::Sharing},
@@ -192,7 +196,17 @@ std::span<const Control> file_controls() {
 }
 
 std::span<const Control> controls() {
-  static const std::vector<Control> kControls = make_controls();
+  static const std::vector<Control> kControls = [] {
+    std::vector<Control> all = make_controls();
+    auto at = std::find_if(all.begin(), all.end(),
+                           [](const Control& one) { return std::string_view(one.name) == "watch"; });
+    for (std::size_t i = 0; i < kMechanisms.size(); ++i, ++at) {
+      const Mechanism& one = kMechanisms.at(i);
+      at = all.insert(at, {one.control, one.command, one.label, one.point, "", "", cmd::ShowMechanism{i},
+                           Needs::FreePlay});
+    }
+    return all;
+  }();
   return kControls;
 }
 
@@ -239,6 +253,8 @@ bool is_offered(const Control& control, const Chrome& chrome) {
       return is_free;
     case Needs::OtherRun:
       return chrome.other_run && is_free;
+    case Needs::FreePlay:
+      return chrome.can_hide_controls;
     case Needs::Comparison:
       return chrome.view == View::Compare;
   }

@@ -55,6 +55,7 @@ enum class Needs : std::uint8_t {
   AllSettings,
   OtherRun,
   Comparison,
+  FreePlay,
 };
 
 struct Control {

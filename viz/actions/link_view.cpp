@@ -45,6 +45,7 @@ bool take_tab(std::string_view value, bool only_side, Selection& selection) {
   for (const DockTab& tab : kDockTabs) {
     if (tab.name != value || (only_side && !tab.side)) continue;
     if (tab.side) selection.side = tab.tab;
+    if (tab.side) selection.asks_for_side = true;
     if (!only_side) selection.tab = tab.tab;
     if (!tab.side) selection.dock.is_open = true;
     return true;
@@ -94,6 +95,16 @@ std::string take(std::string_view name, std::string_view value, const Frame& fra
     return std::string(name) + ": expected " + expected + ", got \"" +
            std::string(base::beginning(value, kMaxShown)) + "\"";
   };
+  if (name == "controls") {
+    if (value != "all" && value != "few") return refused("all or few");
+    selection.all_controls = value == "all";
+  }
+  if (name == "link" || name == "message" || name == "request" || (name == "server" && value != "none"))
+    selection.asks_for_side = true;
+  if (name == "side" && value == "none") {
+    selection.asks_for_side = false;
+    return "";
+  }
   if (const bool side = name == "side"; side || name == "tab")
     return take_tab(value, side, selection) ? "" : refused("one of " + names_of_tabs(side));
   if (name == "course") selection.wanted_popup = "course";
@@ -174,7 +185,13 @@ std::string view_in_link(const Selection& selection) {
                       : selects || tab == Tab::Member                                   ? Tab::Member
                       : selection.answer != nullptr                                     ? Tab::Answer
                                                                                         : Tab::Story;
-  if (selection.side != implied) add("side", dock_tab(selection.side).name);
+  const bool may_hide_side = selection.guide.has_few_controls && !selection.narrow;
+  if (may_hide_side && !selection.wants_side()) {
+    if (selects) add("side", "none");
+  } else if (selection.side != implied ||
+             (may_hide_side && implied == Tab::Story && !selection.violation)) {
+    add("side", dock_tab(selection.side).name);
+  }
   return query;
 }
 

@@ -158,6 +158,7 @@ struct StageView {
   Subject offers_for;          // was clicked, so its main actions stand at it for as long as it is selected
   bool cutting = false;        // the next number key cuts the selected member off from that member
   bool arranging = false;      // the arrow keys move the selected member
+  bool is_aiming = false;      // the pointer is after a message, so time slows down
   Vec2 nudge;                  // steps by which the next picture moves it
 
   // Enlarges around the middle. 0 shows the whole stage again.
@@ -233,21 +234,22 @@ struct ScriptState {
 
 // What a lesson, an exercise or a card asks of the panels.
 struct Guidance {
-  enum class Mode : std::uint8_t { FreePlay, FirstPlay, Task, Lesson, Tour, Answer };
+  enum class Mode : std::uint8_t { FreePlay, Task, Lesson, Tour, Answer };
   struct Traits {
     bool leads;      // the user follows a text, so the stage invites nothing
     bool is_lesson;  // it may have no side panel
     bool is_calm;    // only the controls of the player
   };
   // In the order of Mode.
-  static constexpr std::array<Traits, 6> kTraits{{{false, false, false},
-                                                  {false, false, false},
+  static constexpr std::array<Traits, 5> kTraits{{{false, false, false},
                                                   {true, false, false},
                                                   {true, true, false},
                                                   {true, true, true},
                                                   {true, false, true}}};
 
   Mode mode = Mode::FreePlay;
+  bool has_few_controls = false;  // free play hides most controls, until the user asks for all
+  bool suggests_write = false;    // the client's Write is the best next thing to do
   // What a lesson has introduced so far.
   bool plain = false;            // only the basics
   bool votes = false;            // the stage shows who has voted for whom
@@ -276,7 +278,7 @@ struct Guidance {
     return details ? details->has(detail) : usually;
   }
   bool hides_client() const { return !shows(lab::StageDetail::Client, true); }
-  bool basics() const { return plain || mode == Mode::FirstPlay; }
+  bool basics() const { return plain || has_few_controls; }
   // The last event is rarely what a lesson's text is about.
   bool hides_decision() const { return is_lesson() && !line.empty(); }
 };

@@ -31,6 +31,8 @@ struct Selection {
   Tab side = Tab::Story;        // of the side panel
   std::optional<Tab> compared;  // of a comparison in a narrow window; nullopt: the stages
   bool violation = false;       // a violation is shown instead of the side panel's tab
+  bool all_controls = false;    // the user has asked for them
+  bool asks_for_side = false;   // the side panel is shown even with few controls
   bool narrow = false;          // the window has no side panel
   bool presenting =
       false;  // for a lecture hall: enlarged, and a presenter's remote goes from moment to moment
@@ -60,6 +62,7 @@ struct Selection {
   void open(Tab wanted) {
     const bool is_side = dock_tab(wanted).side;
     if (is_side) side = wanted;
+    if (is_side) asks_for_side = true;
     if (!is_side || narrow) tab = wanted;
     if (!is_side || narrow) dock.is_open = true;
     if (is_side && compared) compared = wanted;
@@ -69,6 +72,13 @@ struct Selection {
   bool shows_code() const { return (narrow ? tab : side) == Tab::Code; }
   bool shows_answer() const { return (narrow ? tab : side) == Tab::Answer; }
   bool wants_dock() const { return dock.is_open || dock.high || tab != Tab::Logs || (narrow && violation); }
+  bool wants_side() const {
+    return asks_for_side || violation || (side != Tab::Story && side != Tab::Member);
+  }
+  void close_side() {
+    side = Tab::Story;
+    asks_for_side = violation = false;
+  }
   bool may_show_disks() const { return stage.shows_disks || guide.details.has_value(); }
   void close_dock() {
     tab = Tab::Logs;
@@ -83,6 +93,7 @@ struct Selection {
   void toggle(Tab which) {
     if ((narrow ? tab : side) != which) return open(which);
     open(Tab::Story);
+    asks_for_side = false;
     if (narrow) close_dock();
   }
   // Lets the tabs Rules and Code show the latest decision again.

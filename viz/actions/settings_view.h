@@ -21,7 +21,7 @@ struct SettingsAccess {
     All,
   };
   Kind kind = Kind::Hidden;
-  std::vector<std::string> names{};
+  std::vector<std::string> names{};  // with All: if there are any, the bar has only these
 
   bool allows(std::string_view name) const {
     return kind == Kind::All ||

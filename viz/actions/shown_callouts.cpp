@@ -225,7 +225,7 @@ Passing<Callout> shown_callouts(const CalloutContext& context, const MemberView&
   const bool is_in_focus = decision == nullptr || !decision->is_current || is_in_step;
   Passing<Callout> rows = callouts_of(
       context.frame, member,
-      {guide.basics(),
+      {guide.plain,
        guide.votes || (is_in_step && asks_for(context.guide, context.decision, lab::StageDetail::Votes)),
        is_selected, is_selected && decision != nullptr});
   // A read's steps stay in sight until the last one is done.

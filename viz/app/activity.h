@@ -76,6 +76,8 @@ class Activity : public FrameFilter {
 
   // Whether to store the cluster if the activity itself cannot be stored, and to let Undo return to it.
   virtual bool shares_cluster() const { return true; }
+  // Whether Undo passes over the cluster, unless the user has acted on it.
+  virtual bool is_disposable() const { return false; }
   // Whether everything is done, so that the gallery no longer offers the session. `leaving`: the user opens something
   // else now.
   virtual bool is_over(bool /*leaving*/) const { return false; }

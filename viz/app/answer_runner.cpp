@@ -93,7 +93,8 @@ base::Status AnswerRunner::ask(const std::string& id, bool at_puzzle) {
     return play_as_linked(std::move(card), link);
   }
   const lab::Answer* answer = classroom::find_answer(id).answer;
-  const bool has_own_run = bench_.selection().guide.mode != Guidance::Mode::FirstPlay;
+  const bool has_own_run =
+      !bench_.selection().guide.has_few_controls || bench_.chrome().scenario != kNewClusterName;
   if (const auto shown = bench_.selection().answer;
       answer != nullptr && is_round(*answer) && shown && !shown->reading &&
       bench_.selection().guide.is_answer() && shown->chapter != &classroom::invent_raft()) {

@@ -21,6 +21,7 @@ App::App(Host host) : host_(std::move(host)), ui_(load_fonts()) {
   chrome_.can_choose_files = static_cast<bool>(host_.choose_files);
   chrome_.can_open_chapter = static_cast<bool>(host_.open_chapter);
   chrome_.file_menu.is_offered = static_cast<bool>(host_.file);
+  bench_.selection().all_controls = host_.kept && host_.kept(kControlsKey) == "all";
   ui_.open_manual = host_.open_manual;
   ui_.open_url = host_.open_url;
 }

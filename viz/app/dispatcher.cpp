@@ -123,6 +123,12 @@ void Dispatcher::dispatch(const Steering& steering) {
       },
       [&](const cmd::Export& file) { to_.sharing.export_file(file.word); },
       [&](const cmd::ToggleTheme&) { to_.appearance.toggle_theme(); },
+      [&](const cmd::ToggleControls&) {
+        const bool all = bench.selection().all_controls = !bench.selection().all_controls;
+        if (to_.host.keep) to_.host.keep(kControlsKey, all ? "all" : "few");
+        if (!all) bench.selection().close_side();
+        if (!all) bench.selection().close_dock();
+      },
       [&](const cmd::ToggleBreakpoint& toggle) { chrome.breakpoints ^= toggle.bit; },
       [&](const cmd::ToggleSlowMotion&) {
         chrome.slow_motion = !chrome.slow_motion;
@@ -147,6 +153,9 @@ void Dispatcher::open(const cmd::Opening& command) {
   Notices& notices = to_.bench.notices();
   match(
       command, [&](const cmd::OpenScenario& open) { notices.report(to_.opener.open_built_in(open.name)); },
+      [&](const cmd::ShowMechanism& show) {
+        notices.report(to_.opener.show_mechanism(kMechanisms.at(show.index)));
+      },
       [&](const cmd::OpenExperiment& open) {
         notices.report(to_.views.open_experiment(open.name, open.name));
       },

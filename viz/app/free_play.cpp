@@ -25,7 +25,7 @@ void FreePlay::leave() {
 
 void FreePlay::play(std::int64_t to_us) {
   const Chrome& chrome = bench().chrome();
-  const bool has_moments = !timeline().scenario().moments.empty();
+  const bool has_moments = !timeline().scenario().moments.empty() && stops_at_moments();
   const std::uint32_t breakpoints = has_moments ? chrome.breakpoints : chrome.breakpoints & ~kStopAtMoment;
   // If the world has more to do than fits into a picture, its clock runs slower than the user asked for.
   if (breakpoints == 0 && !chrome.slow_motion) {
@@ -176,32 +176,39 @@ void FreePlay::begin_picture(double real_s) {
   constexpr double kTitleS = 2;
   Playback& playback = bench().playback();
   if (std::exchange(introduced_, bench().serial()) != bench().serial()) {
-    const bool has_start = bench().is_built_in() && timeline().now_us() == 0 && !bench().is_led();
-    title_left_s_ = has_start ? std::optional(kTitleS) : std::nullopt;
+    shows_title_ = bench().is_built_in() && timeline().now_us() == 0 && !bench().is_led();
+    hurries_in_s_ = shows_title_ ? std::optional(kTitleS) : std::nullopt;
   }
   const bool is_watched = playback.playing() && playback.speed() == kAutoSpeed &&
                           timeline().journal().empty() && bench().view() == View::Watch &&
-                          (bench().chrome().breakpoints & kStopAtMoment) != 0;
+                          stops_at_moments();
   if (run_up_us_ && (!is_watched || timeline().now_us() >= *run_up_us_)) {
     run_up_us_.reset();
     playback.drop_aim();
   }
-  if (!is_watched) title_left_s_.reset();
-  if (!title_left_s_ || (*title_left_s_ -= real_s) > 0) return;
-  title_left_s_.reset();
-  run_up_to_first_moment();
+  if (!is_watched) hurries_in_s_.reset();
+  if (!hurries_in_s_ || (*hurries_in_s_ -= real_s) > 0) return;
+  hurries_in_s_.reset();
+  run_up_to_next_moment();
 }
 
-void FreePlay::run_up_to_first_moment() {
+void FreePlay::run_up_to_next_moment() {
   constexpr double kRunUpS = 2.6;
+  constexpr double kLaterRunUpS = 4;
+  constexpr std::uint64_t kMaxSteps = 100'000;
   const lab::Scenario& scenario = timeline().scenario();
-  if (scenario.moments.empty()) return;
   lab::Run ahead = timeline().run();
-  while (ahead.moments().places().empty() && ahead.world().now_us() < scenario.end_us())
+  const std::size_t passed = ahead.moments().places().size();
+  const std::uint64_t last_step = ahead.world().steps() + kMaxSteps;
+  if (passed >= scenario.moments.size()) return;
+  while (ahead.moments().places().size() == passed && ahead.world().now_us() < scenario.end_us() &&
+         ahead.world().steps() < last_step)
     ahead.run_until(std::min(ahead.world().next_due_us(), scenario.end_us()), timeline().journal());
-  if (ahead.moments().places().empty()) return;
-  const lab::MomentPlace first = ahead.moments().places().front();
+  if (ahead.moments().places().size() == passed) return;
+  const lab::MomentPlace first = ahead.moments().places()[passed];
   if (first.time_us <= timeline().now_us()) return;
+  run_up_us_ = first.time_us;
+  if (!shows_title_) return bench().playback().aim_at(timeline(), first.time_us, kLaterRunUpS);
   const std::int64_t timeout_us = scenario.cluster.shortest_election_us();
   const bool skips = first.time_us - timeline().now_us() > 3 * timeout_us;
   if (skips) {
@@ -211,7 +218,6 @@ void FreePlay::run_up_to_first_moment() {
   bench().say(kWatchFor + scenario.moments[first.number].name + "”." +
                   (skips ? " The timeline has what was skipped." : ""),
               false);
-  run_up_us_ = first.time_us;
   bench().playback().aim_at(timeline(), first.time_us, kRunUpS);
 }
 
@@ -248,6 +254,9 @@ void FreePlay::follow_stop() {
   const std::optional<Card>& card = bench().chrome().card;
   if (card && card->id == stop_->card) bench().show(std::nullopt);
   stop_.reset();
+  constexpr double kOwnPaceS = 5;
+  shows_title_ = false;
+  hurries_in_s_ = kOwnPaceS;
 }
 
 }  // namespace raftarium::viz

@@ -22,6 +22,9 @@ struct Opened {
   bool stays = false;     // the user stays with the same cluster, or it begins again
 };
 
+// The name under which Host::keep stores whether the user wants "all" controls.
+inline constexpr const char* kControlsKey = "controls";
+
 // Every function may be empty. Only the host knows whether a copy or a save has happened, so the program reports
 // neither on its own: `share` and `copy` are answered with App::copied(), and `save` returns the outcome.
 struct Host {

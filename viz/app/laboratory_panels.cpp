@@ -2,6 +2,7 @@
 
 #include "viz/actions/answer_card.h"
 #include "viz/actions/controls.h"
+#include "viz/actions/suggestions.h"
 #include "viz/app/activity.h"
 #include "viz/panels/compare/side_by_side.h"
 
@@ -18,6 +19,16 @@ void add_wanted_panels(Sight& sight, const Frame& frame, const Selection& select
   // A phone has a server's actions in a tab.
   sight.dock_tabs = selection.tab != Tab::Logs || (selection.narrow && sight.timeline);
   sight.dock = sight.dock_open || sight.dock_tabs;
+}
+
+// Free play with few controls has a panel only if the user, a link or a violation has opened it.
+void hide_unwanted_panels(Sight& sight, const Chrome& chrome, const Selection& selection) {
+  sight.settings = sight.settings && !chrome.settings.names.empty();
+  sight.dock = sight.dock_open;
+  sight.card_below = !selection.narrow;
+  if (chrome.card && sight.card_below) sight.caption = false;
+  if (!selection.wants_side() && !selection.narrow)
+    sight.story = sight.inspector = sight.properties = false;
 }
 
 Sight::RoundPart part_of_round(const Card& card) {
@@ -83,10 +94,16 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
     sight.dock = sight.timeline = sight.settings = false;
     return;
   }
+  sight.suggestions = bench_.chrome().can_hide_controls && bench_.chrome().can_edit && !sight.dock_open &&
+                      (guide.has_few_controls || !ui.narrow());
+  if (guide.has_few_controls) hide_unwanted_panels(sight, bench_.chrome(), selection);
+  bench_.selection().guide.suggests_write = sight.suggestions && !bench_.chrome().card &&
+                                            bench_.chrome().playing &&
+                                            suggestions_for(frame).next == Suggestions::Next::Write;
   sight.hall = selection.presenting;
   if (!sight.hall) return;
-  if ((!selection.chosen || selection.subject() == Subject{}) && !selection.shows_decisions() &&
-      !selection.shows_answer())
+  if (!guide.has_few_controls && (!selection.chosen || selection.subject() == Subject{}) &&
+      !selection.shows_decisions() && !selection.shows_answer())
     sight.inspector = sight.story = sight.properties = sight.code = sight.reading = false;
   // A card needs the room of settings that it is not about.
   if (bench_.chrome().card && access != SettingsAccess::Kind::Named && !sight.compares)
@@ -182,7 +199,7 @@ void LaboratoryPanels::stage(const PanelRoom& room) {
 }
 
 bool LaboratoryPanels::has_branch_button(const PanelRoom& room) const {
-  const bool is_plain = room.selection.guide.plain || room.chrome.shows_exercise();
+  const bool is_plain = room.selection.guide.basics() || room.chrome.shows_exercise();
   return !bench_.shows_preview() && (!is_plain || room.frame.branches.size() > 1);
 }
 
@@ -193,9 +210,7 @@ void LaboratoryPanels::transport(const PanelRoom& room) {
                        area.cut_right(kBranchButton).inset(0, (area.h - kTouchTarget) / 2));
     area.cut_right(4);
   }
-  const bool is_first_play = room.chrome.card && room.chrome.card->shape == Card::Shape::Suggestions;
-  draw_transport(room.frame, room.chrome, room.selection, room.commands, room.ui, area,
-                 is_first_play && room.layout.timeline.empty());
+  draw_transport(room.frame, room.chrome, room.selection, room.commands, room.ui, area);
 }
 
 void LaboratoryPanels::timeline(const PanelRoom& room) {

@@ -17,7 +17,7 @@
 #include "viz/actions/link_view.h"
 #include "viz/app/activity.h"
 #include "viz/app/counterexample_activity.h"
-#include "viz/app/first_play.h"
+#include "viz/app/free_play.h"
 #include "viz/drawing/text.h"
 #include "viz/panels/panels.h"
 
@@ -60,6 +60,19 @@ base::Status Opener::open_built_in(const std::string& name) {
   auto scenario = name == kNewClusterName ? new_cluster() : classroom::built_in_scenario(name);
   if (!scenario.ok()) return scenario.error();
   sessions_.open(name, std::move(scenario).value(), true);
+  return {};
+}
+
+base::Status Opener::show_mechanism(const Mechanism& mechanism) {
+  if (base::Status opened = open_built_in(mechanism.scenario); !opened) return opened;
+  bench_.begin(std::make_unique<Demonstration>(bench_));
+  bench_.selection().close_dock();
+  bench_.playback().pause();  // which forgets the pace of the last run
+  bench_.playback().set_speed(kAutoSpeed);
+  bench_.playback().play();
+  bench_.timeline().run_until(mechanism.from_us);
+  bench_.source().rebuild();  // so that no caption of the skipped part is waiting
+  bench_.say(base::text(mechanism.point, " Undo returns to your cluster."), false);
   return {};
 }
 
@@ -151,6 +164,7 @@ void Opener::set_nonstop() {
 void Opener::set_modes(const LinkParts& parts) {
   if (parts.has("present")) bench_.selection().presenting = true;
   if (parts.has("nonstop")) set_nonstop();
+  if (parts.value("controls") == "all") bench_.selection().all_controls = true;
 }
 
 // The gallery is there while nothing is open, and the contents open over it. Other dialogs need a cluster.
@@ -493,7 +507,6 @@ base::Status Opener::continue_session(lab::KeptSession session, const SessionSto
   bench_.playback().set_playing(session.playing);
   if (session.other && !bench_.is_led())  // a lesson begins its own comparison again
     bench_.set_runs({bench_.timeline(), static_cast<lab::BranchId>(*session.other), session.other_is_a});
-  if (session.first_play && !bench_.is_led()) bench_.begin(std::make_unique<FirstPlay>(bench_));
   bench_.activity().restore(session);
   bench_.set_notes(std::move(*notes));
   if (views_.can_show(*view) && (!bench_.is_led() || (*view == View::Measure && bench_.notes().question)))

@@ -10,6 +10,7 @@
 #include "base/result.h"
 #include "classroom/content.h"
 #include "lab/scenario/link_parts.h"
+#include "viz/actions/suggestions.h"
 #include "viz/app/answer_runner.h"
 #include "viz/app/catalog.h"
 #include "viz/app/session_manager.h"
@@ -51,6 +52,7 @@ class Opener {
         answers_(answers) {}
 
   base::Status open_built_in(const std::string& name);
+  base::Status show_mechanism(const Mechanism& mechanism);
   // The text of a scenario, lesson, exercise, submission or link. `name` is its file's, for messages and links.
   base::Status open_text(const std::string& name, const std::string& text);
   // A shared link, or the part of it after the address.

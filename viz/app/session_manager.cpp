@@ -96,12 +96,13 @@ void SessionManager::put(bool is_over, bool even_untouched) {
 bool SessionManager::leave() {
   const bool was_led = bench_.is_led();
   const bool shares_cluster = bench_.activity().shares_cluster();
+  const bool is_disposable = was_led || bench_.activity().is_disposable();
   put(bench_.activity().is_over(true));
   fits_ = true;
   bench_.begin_free_play();
   if (was_led || bench_.is_finished_lesson()) place_ = {};  // the cluster on its own is another session
   if (!shares_cluster) bench_.take();
-  if (!bench_.has_cluster() || bench_.is_finished_lesson() || (was_led && !is_worth_storing(bench_)))
+  if (!bench_.has_cluster() || bench_.is_finished_lesson() || (is_disposable && !is_worth_storing(bench_)))
     return false;
   bench_.history().record({.document = bench_.document(), .place = std::exchange(place_, {})}, false);
   bench_.take();

@@ -153,7 +153,6 @@ base::Result<Sharing::ViewLink> Sharing::link_of_document(bool is_address) {
   base::Result<ViewLink> link = link_of_view(is_address);
   if (!link) return link;
   lab::KeptSession session = sessions_.session();
-  session.first_play.reset();
   if (session.activity) link->is_whole = false;
   if (link->is_whole) return link;
   const auto whole = with_document(link->text, std::move(session));

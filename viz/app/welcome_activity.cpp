@@ -7,18 +7,12 @@
 #include <utility>
 
 #include "classroom/answers.h"
-#include "viz/app/first_play.h"
+#include "viz/app/changed_settings.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
 namespace {
 
-// The links are slow enough for the labels of messages to be read. Their jitter lets replies arrive one by one, so that
-// the majority is a moment of its own. With this seed no election is split.
-constexpr const char* kWelcomeCluster =
-    R"({"raftarium": 8, "title": "Your cluster", "seed": 1079, "duration": "10s",
-"cluster": {"dialect": "paper", "latency_min": "60ms", "latency_mean": "20ms", "election_timeout": ["400ms", "900ms"],
-"heartbeat": "200ms", "request_timeout": "1s", "client_failover": true}})";
 constexpr int kWelcomeSpeed = 6;              // index in kSpeeds
 constexpr std::int64_t kInFlightUs = 30'000;  // the first picture shows the vote requests on their way
 constexpr std::int64_t kReadingUs = 320'000;  // a caption about a state stays this long
@@ -53,12 +47,11 @@ std::string title_of_next(const std::optional<classroom::CourseItem>& item) {
 
 void WelcomeActivity::begin() {
   open_cluster();
-  bench().playback().set_speed(kWelcomeSpeed);
   bench().playback().set_playing(!waits_);
 }
 
 void WelcomeActivity::open_cluster() {
-  bench().load(kNewClusterName, lab::parse_scenario("new_cluster.json", kWelcomeCluster).value());
+  bench().load(kNewClusterName, first_cluster());
   Selection& selection = bench().selection();
   selection.clear();
   selection.guide.mode = Guidance::Mode::Task;
@@ -82,7 +75,6 @@ void WelcomeActivity::end() {
 void WelcomeActivity::leave() {
   navigator().lesson_left(false);
   navigator().leave_activity(true);
-  bench().begin(std::make_unique<FirstPlay>(bench()));
   navigator().keep_session();
 }
 
@@ -94,6 +86,7 @@ void WelcomeActivity::acted(const sim::Command& command, bool on_new_branch) {
 void WelcomeActivity::enter(Scene scene) {
   scene_ = scene;
   since_us_ = timeline().now_us();
+  bench().playback().set_speed(kWelcomeSpeed + (scene == Scene::Crash ? 1 : 0));  // the timers take long
   show_card();
 }
 

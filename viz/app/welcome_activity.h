@@ -1,6 +1,6 @@
 #pragma once
 // WelcomeActivity: the first visit. A cluster elects leaders, replicates writes and survives crashes by itself, until
-// the visitor chooses the tour or takes over (first_play.h).
+// the visitor chooses the tour or takes over.
 //
 // The writes and crashes are not actions of the scenario, so none is left to happen after the visitor has taken over.
 

@@ -45,6 +45,7 @@ void Workbench::clear() {
   fresh.dock.high = old.dock.high;
   fresh.dock.is_open = old.dock.is_open;
   fresh.presenting = old.presenting;
+  fresh.all_controls = old.all_controls;
   fresh.gallery.making.set = std::move(old.gallery.making.set);
   old = std::move(fresh);
 }
@@ -72,6 +73,7 @@ void Workbench::load(const std::string& name, lab::Scenario scenario, bool built
 void Workbench::put(Cluster cluster) {
   take();
   serial_ = ++serials_;
+  changed_settings_ = {};
   source_.open(std::move(cluster.timeline));
   chrome_.scenario = std::move(cluster.name);
   chrome_.card.reset();
@@ -351,7 +353,20 @@ void Workbench::refresh() {
   pacer_.invalidate();
 }
 
+void Workbench::follow_controls() {
+  Guidance& guide = selection().guide;
+  chrome_.can_hide_controls = guide.mode == Guidance::Mode::FreePlay && !is_led() &&
+                              view() == View::Watch && !shows_preview_ && !chrome_.shows_exercise() &&
+                              !chrome_.shows_game();
+  guide.has_few_controls = chrome_.can_hide_controls && !selection().all_controls;
+  guide.suggests_write = false;
+  if (!chrome_.can_hide_controls || chrome_.settings.kind != SettingsAccess::Kind::All) return;
+  const auto& names = changed_settings_.follow(timeline(), built_in_, screen_.frame().cluster_now);
+  if (guide.has_few_controls) chrome_.settings.names = names;
+}
+
 void Workbench::advance(double real_s) {
+  constexpr double kSlowedForPointer = 0.25;
   ended_.clear();
   if (!has_cluster()) return;
   if (is_about_runs(view())) activity_->begin_picture(real_s);
@@ -359,7 +374,9 @@ void Workbench::advance(double real_s) {
     continue_seek();
   } else if (shows_preview_) {
     preview_.advance(playback(), real_s);
-  } else if (const std::int64_t forward_us = playback().advance(real_s, &timeline(), 0, source_.director());
+  } else if (const std::int64_t forward_us =
+                 playback().advance(real_s * (selection().stage.is_aiming ? kSlowedForPointer : 1),
+                                    &timeline(), 0, source_.director());
              forward_us > 0 && !greets_) {
     // The cards of named moments describe a single run.
     if (view() != View::Watch && !is_led()) {
@@ -375,6 +392,7 @@ void Workbench::advance(double real_s) {
   // The experiment of a task has a cluster of its own, which may be changed.
   chrome_.settings =
       view() == View::Measure ? SettingsAccess{SettingsAccess::Kind::All} : activity_->settings();
+  follow_controls();
   follow_with_other();
 }
 

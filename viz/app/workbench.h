@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "viz/app/changed_settings.h"
 #include "viz/app/navigator.h"
 #include "viz/app/notices.h"
 #include "viz/app/pacer.h"
@@ -140,6 +141,7 @@ class Workbench {
 
  private:
   void continue_seek();
+  void follow_controls();
   void follow_with_other();
   void forget_ids();
   void compare_with_recording();
@@ -156,6 +158,7 @@ class Workbench {
   std::optional<SideBySide> runs_;
   bool is_copy_ = false;  // B is A's own branch
   Notes notes_;
+  ChangedSettings changed_settings_;
   UndoHistory history_;
   std::uint64_t serial_ = 0;
   std::uint64_t serials_ = 0;  // the highest so far

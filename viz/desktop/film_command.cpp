@@ -36,7 +36,7 @@ struct VideoOptions {
   std::string to;
   std::optional<std::string> size;
   std::optional<std::string> view;
-  std::optional<double> speed;
+  std::optional<std::string> speed;
   std::optional<int> scale;
   std::optional<int> rate;
   std::size_t step = 0;
@@ -102,7 +102,11 @@ base::Result<CaptureOptions> capture_of(const VideoOptions& options, const Video
   capture.to_us = *to_us;
   if (const base::Status known = check_selection(options.view.value_or("")); !known) return known.error();
   capture.view = options.view.value_or(source.view);
-  capture.speed = options.speed.value_or(source.speed > 0 ? source.speed : capture.speed);
+  if (source.speed > 0) capture.speed = source.speed;
+  capture.is_auto = options.speed == "auto";
+  if (options.speed && !capture.is_auto && !CLI::detail::lexical_cast(*options.speed, capture.speed))
+    return base::Error{"--speed: expected auto, or 0.001 to 10, got \"" + base::printable(*options.speed) +
+                       '"'};
   capture.scale = options.scale.value_or(format.scale);
   capture.rate = options.rate.value_or(capture.rate);
   capture.dark = !options.light;
@@ -204,8 +208,9 @@ int film_command(int count, char** words) {
                   "WIDTHxHEIGHT of the layout; the file is --scale times as large "
                   "(default: 800x450, and 1280x720 for an answer)");
   line.add_option("--scale", options.scale, "Pixel density, 1 to 4 (default: 2 for PNG, else 1)");
-  line.add_option("--speed", options.speed,
-                  "Simulated seconds per second of video, 0.001 to 10 (default: 0.2)");
+  line.add_option(
+      "--speed", options.speed,
+      "Simulated seconds per second of video, 0.001 to 10, or auto for the screen's pauses (default: 0.2)");
   line.add_option("--rate", options.rate, "Frames per second, 1 to 50 (default: 20)");
   line.add_option("--set", options.settings.assignments, lab::kSetHelp)
       ->type_name("NAME=VALUE")

@@ -109,9 +109,13 @@ class VideoDialog : public FullScreenView {
     seconds_field(ui, next_row(ui, rest, "From"), "film.from", from_);
     seconds_field(ui, next_row(ui, rest, "To"), "film.to", to_);
     row = next_row(ui, rest, "Speed");
+    if (option(ui, rest, row, "auto", "auto", capture_.is_auto)) capture_.is_auto = true;
     for (const Speed& speed : kSpeeds) {
-      if (option(ui, rest, row, speed.name, speed.name, capture_.speed == speed.factor))
-        capture_.speed = speed.factor;
+      if (!option(ui, rest, row, speed.name, speed.name,
+                  !capture_.is_auto && capture_.speed == speed.factor))
+        continue;
+      capture_.speed = speed.factor;
+      capture_.is_auto = false;
     }
   }
 
@@ -221,7 +225,7 @@ class VideoDialog : public FullScreenView {
   CaptureRenderer renderer_;
   std::optional<AnswerVideo> steps_;  // in place of the target and the times
   bool wants_all_steps_ = true;
-  CaptureOptions capture_;
+  CaptureOptions capture_{.is_auto = true};
   const VideoFormat* format_ = &kVideoFormats.front();
   std::string at_;  // as typed
   std::string from_;

@@ -16,6 +16,7 @@ base::Result<std::unique_ptr<VideoMaker>> VideoMaker::begin(GlLoader loader, lab
       load_fonts(), std::move(scenario), capture,
       [&canvas](ImDrawData& data, Rgb ground, Pixels* pixels) { canvas.render(data, ground, pixels); });
   if (const auto looked = maker->camera_->check_view(); !looked) return looked.error();
+  if (const auto paced = maker->camera_->check_pace(); !paced) return paced.error();
   auto encoder = format.begin(*maker->camera_);
   if (!encoder) return encoder.error();
   maker->encoder_ = std::move(encoder).value();

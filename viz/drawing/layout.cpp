@@ -23,6 +23,8 @@ constexpr float kStepButtons = 344;  // px of width in the step bar
 constexpr float kTimeline = 70;
 constexpr float kPlayback = 276;  // px of width, beside the timeline
 constexpr float kLowTimeline = 52;
+constexpr float kSuggestions = 44;
+constexpr float kNarrowSuggestions = kTouchTarget + 8;
 constexpr float kDockTabRow = 30;
 constexpr float kSideTabRow = 40;
 constexpr float kLeastPanel = 60;  // px of height, under a card
@@ -124,13 +126,21 @@ Layout wide(Vec2 window, bool dock_high, float card, const Sight& sight) {
   if (sight.step_bar) place_player(out, rest, window, card, sight);
   if (sight.settings) out.settings = rest.cut_top(kSettingsBar);
   if (sight.timeline) place_time(out, rest, timeline_height(sight, kTimeline, window), sight);
-  if (!sight.step_bar && (sight.side() || card > 0))
-    place_side(out, rest.cut_right(side_width(window, sight)), card, sight);
+  const float beside = sight.card_below ? 0 : card;
+  if (!sight.step_bar && (sight.side() || beside > 0))
+    place_side(out, rest.cut_right(side_width(window, sight)), beside, sight);
   if (sight.dock) {
     out.dock = rest.cut_bottom(sight.dock_open ? dock_height(window, rest, dock_high, sight) : kDockTabRow);
     // The dock takes the room under a card that has no panel below it.
     if (!sight.side() && out.card.bottom() <= out.dock.y) out.dock.w = window.x;
     if (sight.dock_tabs) out.tabs = out.dock.cut_top(kDockTabRow);
+  }
+  if (card > 0 && sight.card_below) {
+    // Most cards fit, so the stage keeps its size.
+    const float usual = kSuggestions + caption_height({0, 0, rest.w, rest.h - kSuggestions});
+    out.card = rest.cut_bottom(std::max(usual, std::min(card, rest.h / 2)));
+  } else if (sight.suggestions) {
+    out.suggestions = rest.cut_bottom(kSuggestions);
   }
   out.stage = rest;
   return out;
@@ -156,6 +166,7 @@ Layout hall(Vec2 window, bool dock_high, float card, const Sight& sight) {
                          ? std::floor(window.x * 0.56F)
                          : side_width(window, {.code = sight.code, .answer = sight.answer});
   if (sight.side()) place_side(out, rest.cut_right(side), 0, sight);
+  if (sight.suggestions && card <= 0) out.suggestions = rest.cut_bottom(kSuggestions);
   out.stage = rest;
   return out;
 }
@@ -184,6 +195,10 @@ Layout lying(Vec2 window, float card, const Sight& sight) {
   out.stage = rest;
   if (card > 0) {
     out.card = side;  // as high as possible until it has been read
+    return out;
+  }
+  if (sight.suggestions) {
+    out.suggestions = side;
     return out;
   }
   out.tabs = side.cut_top(kTouchTarget);
@@ -267,6 +282,12 @@ Layout narrow(Vec2 window, bool dock_high, float card, Sight sight) {
   if (card > 0) {
     place_card(out, rest, card, sight);
     if (rest.h <= 0) return out;
+  } else if (sight.suggestions) {
+    out.timeline = rest.cut_bottom(kLowTimeline);
+    out.transport = rest.cut_bottom(kTransport);
+    out.suggestions = rest.cut_bottom(kNarrowSuggestions);
+    out.stage = rest;
+    return out;
   } else {
     const float given = out.settings.h * 0.4F;  // the stage's share of the room for the bar
     const float shared = rest.h - kTransport - kLowTimeline - kTouchTarget;  // by the stage and the dock
@@ -428,6 +449,7 @@ float scale_to_fit(Vec2 window) {
 }
 
 float card_width(Vec2 window, const Sight& sight) {
+  if (sight.card_below && !sight.hall) return window.x - (sight.side() ? side_width(window, sight) : 0);
   if (!sight.hall || sight.compares || window.x < kNarrowBelow) return side_width(window, sight);
   return sight.dock && sight.dock_open ? std::floor(window.x * 0.55F) : window.x;
 }

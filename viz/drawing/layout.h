@@ -42,7 +42,9 @@ struct Sight {
   bool reading = false;   // an answer is open, or the Rules tab in a task, so a card must leave room for it
   bool answer = false;    // there is an Answer tab, so the side panel is wider; in a round, its sheet
   bool step_bar = false;  // the card is a column, and its buttons and the transport are under the stage
-  bool dock_tabs = true;  // false: beside such a card, the dock has no tabs
+  bool suggestions = false;  // a row under the caption, unless a card or the dock needs its room
+  bool card_below = false;   // in a wide window, a card takes the place of the caption and that row
+  bool dock_tabs = true;     // false: beside such a card, the dock has no tabs
   enum class Player : unsigned char {
     None,
     Text,
@@ -72,6 +74,7 @@ struct Layout {
   Rect side_tabs;  // wide only, and only if there is a choice
   Rect side;       // wide only: the story, the inspector or a violation
   Rect caption;    // at the foot of the stage
+  Rect suggestions;
   Rect timeline;
   Rect step_bar;
   Rect answer;  // its text, in its player; in a round, the protocol so far; on a projector, its question

@@ -21,4 +21,16 @@ inline std::string_view first_sentence(std::string_view text) {
   return text;
 }
 
+// As many whole sentences as a caption has room for, and at least one.
+inline std::string_view first_sentences(std::string_view text) {
+  constexpr std::size_t kMaxBytes = 135;
+  std::size_t end = first_sentence(text).size();
+  while (end < text.size()) {
+    const std::size_t next = end + 1 + first_sentence(text.substr(end + 1)).size();
+    if (next > kMaxBytes) break;
+    end = next;
+  }
+  return text.substr(0, end);
+}
+
 }  // namespace raftarium::viz

@@ -13,11 +13,6 @@ namespace raftarium::viz::text {
 inline constexpr const char* kPurpose = "Raft keeps servers in agreement, even when some of them fail.";
 inline constexpr const char* kInventRaft = "Invent Raft";
 inline constexpr const char* kPlayFreely = "Play freely";
-inline constexpr const char* kTryToBreakIt = "Try to break it";
-inline constexpr const char* kStepBackAnyTime = "You can always step back.";
-inline constexpr const char* kOrTakeTour = "Or take the five-minute tour";
-inline constexpr const char* kOrTakeTourBrief = "Or take the tour";
-inline constexpr const char* kCloseSuggestions = "Closes this card, and shows all controls and details.";
 
 // Lessons and named moments
 inline constexpr const char* kCardBack = "Back";

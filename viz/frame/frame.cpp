@@ -250,6 +250,7 @@ RequestView view_of(const sim::World& world, const sim::Request& request) {
     }
   }
   view.node = request.at;
+  view.client = request.command.client;
   view.sent_us = request.sent_us;
   view.done_us = request.done_us;
   view.attempts = request.attempts;

@@ -175,6 +175,7 @@ struct RequestView {
   std::string value{};              // of a read that was answered: "x=5", or "no x"
   std::string key{};
   std::optional<std::string> written{};  // the value of a write; nullopt for other requests
+  std::uint64_t client = 0;              // as in EntryView
   std::string missed{};                  // of a stale read: the acknowledged write, as "x=6"
 
   // Whether `index` is the request's place in the log.

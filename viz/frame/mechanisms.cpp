@@ -189,7 +189,9 @@ void add_mechanisms(const lab::Timeline& timeline, Frame& frame) {
                       leader.node().match(m.to) < m.index;
     }
     if (m.type != raft::MessageType::MsgSnap || m.snapshot == nullptr) continue;
-    if (MemberView* receiver = member_to_fill(frame, m.to)) add_snapshot_transfer(world, view, *receiver);
+    // Nothing has arrived while the first chunk travels.
+    if (MemberView* receiver = view.part > 1 ? member_to_fill(frame, m.to) : nullptr)
+      add_snapshot_transfer(world, view, *receiver);
   }
   for (MemberView& view : frame.members) {
     const member::Member& member = world.member(view.id);

@@ -132,6 +132,7 @@ CrashOutcome outcome_of(const lab::Timeline& timeline, const lab::Mark& crash) {
   const StoredLog left = read_stored_log(*run.world().disk(crash.node), names);
   const lab::LogChange* loss = loss_in_crash(timeline.history(), crash);
   outcome.has_torn_tail = left.has_torn_tail;
+  if (written.snapshot > left.snapshot) outcome.lost_snapshot = written.snapshot;
   for (StoredEntry one : written.entries) {
     const StoredEntry* kept = left.find(one.entry.index);
     one.state = kept != nullptr && kept->entry.term == one.entry.term
@@ -147,10 +148,6 @@ CrashOutcome outcome_of(const lab::Timeline& timeline, const lab::Mark& crash) {
     if (entry.index > std::max(written.last.index, left.last.index))
       outcome.entries.push_back({view_of_entry(entry, names), State::Lost});
   }
-  outcome.was_unacknowledged = !outcome.entries.empty() &&
-                               outcome.entries.front().entry.index >= loss->first &&
-                               member.node().role() == raft::Role::Follower && !before.bends_rules() &&
-                               !before.config().bugs.contains(raft::Bug::AckBeforeSync);
   return outcome;
 }
 
@@ -229,11 +226,12 @@ void update_crash(const lab::Timeline& timeline, const Frame& frame, MemberView&
   const lab::Mark* crash = read_marks(timeline, frame, member);
   const storage::DurableStorage& own = timeline.world().member(member.id).storage();
   const bool is_notable =
-      crash != nullptr && (loss_in_crash(timeline.history(), *crash) != nullptr ||
-                           (member.process == Process::Crashed
-                                ? storage.log->has_torn_tail || (!storage.log->is_damaged &&
-                                                                 storage.log->last.index < own.last_index())
-                                : own.report().torn.has_value()));
+      crash != nullptr &&
+      (loss_in_crash(timeline.history(), *crash) != nullptr ||
+       (member.process == Process::Crashed
+            ? storage.log->has_torn_tail || storage.log->snapshot < own.snapshot().snapshot->index ||
+                  (!storage.log->is_damaged && storage.log->last.index < own.last_index())
+            : own.report().torn.has_value()));
   if (!is_notable) return storage.crash.reset();
   if (storage.crash == nullptr || storage.crash->event != crash->event)
     storage.crash = std::make_shared<const CrashOutcome>(outcome_of(timeline, *crash));
@@ -263,7 +261,8 @@ StoredLog read_stored_log(const storage::MemoryDisk& disk, const sim::Names& nam
       synced.hard_state.term == now.hard_state.term && synced.hard_state.vote == now.hard_state.vote,
       now.has_torn_tail,
       now.is_damaged,
-      disk.without_faults()};
+      disk.without_faults(),
+      synced.snapshot == now.snapshot};
   for (const LogEndReader::Placed& one : now.entries) {
     log.entries.push_back(
         {view_of_entry(one.entry, names),

@@ -32,16 +32,17 @@ struct StoredLog {
   bool has_torn_tail = false;
   bool is_damaged = false;  // it cannot be read beyond `last`
   storage::MemoryDisk disk;
+  bool is_snapshot_synced = true;
 
   const StoredEntry* find(raft::Index index) const;
 };
 
-// A crash that has caught unsynced entries, or has left a torn tail.
+// A crash that has caught unsynced entries or an unsynced snapshot, or has left a torn tail.
 struct CrashOutcome {
   std::uint64_t event = 0;
   std::vector<StoredEntry> entries;  // by index
   bool has_torn_tail = false;
-  bool was_unacknowledged = false;  // the server had promised none of them
+  raft::Index lost_snapshot{};  // the last index of a snapshot that was not synced; 0: none is lost
 };
 
 StoredLog read_stored_log(const storage::MemoryDisk& disk, const sim::Names& names);

@@ -24,9 +24,8 @@ void draw_top_bar_ground(Ui&, const Rect& bar);
 // A box with a title, a muted detail and a chevron. Returns true if it was clicked.
 bool draw_picker(Ui&, const Rect& area, std::string_view name, std::string_view title,
                  std::string_view detail, std::string_view tip, Icon icon = Icon::None);
-// A narrow window has the clock on the timeline, unless `needs_clock`.
-void draw_transport(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Rect& area,
-                    bool needs_clock = false);
+// A narrow window has the clock on the timeline.
+void draw_transport(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Rect& area);
 void draw_branch_button(const Frame&, Selection&, Ui&, const Rect& area);
 // The pop-ups of those three. Draw them after every panel, so that only they are in the Tab order.
 void draw_top_menus(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&);
@@ -103,6 +102,7 @@ void draw_disk(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area,
 void draw_tick_or_cross(Ui&, bool holds, Vec2 at, ImU32 color);
 // The caption under the stage: a card's line, the last decision, or the story's latest line.
 void draw_stage_caption(const DockRoom&);
+void draw_suggestions(const DockRoom&);
 // The same for the step of an answer. REQUIRES: the card's shape is Step.
 void draw_step_sentence(const DockRoom&);
 // The pop-up that the caption's Details opens.

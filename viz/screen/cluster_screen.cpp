@@ -47,7 +47,7 @@ void ClusterScreen::handle_keys(Ui& ui, KeyScope keys) {
       selection_.member = shown.notable_disk;
   }
   const std::optional<Card>& card = chrome_.card;
-  const bool has_card = card && card->shape != Card::Shape::Suggestions && is_about_runs(chrome_.view);
+  const bool has_card = card && is_about_runs(chrome_.view);
   selection_.guide.enter = !has_card               ? Guidance::Enter::Nothing
                            : !card->button.empty() ? Guidance::Enter::Button
                            : card->choices.empty() ? Guidance::Enter::Nothing

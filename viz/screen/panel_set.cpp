@@ -12,13 +12,19 @@ void draw_side(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
                                       : selection.side;
   const bool has_tab = sight.story || sight.inspector || sight.needs_side();
   const bool violation = sight.properties && !frame.broken.empty() && (selection.violation || !has_tab);
-  fill(ui.list(), layout.side, ink(ui.theme().panel));
+  fill(ui.list(), bounds_of(layout.side_tabs, layout.side), ink(ui.theme().panel));
   ui.region("panel.side", layout.side);
   if (layout.side_tabs.h > 0) {
     ui.begin_area(Area::Inspector);
     const std::optional<OtherRun>& other = room.chrome.other_run;
-    draw_side_tabs(frame, selection, ui, layout.side_tabs, sight,
-                   violation ? std::nullopt : std::optional(open),
+    Rect tabs = layout.side_tabs;
+    if (selection.guide.has_few_controls) {
+      if (ui.button(tabs.cut_right(tabs.h - 4).inset(3, 5),
+                    {"side.close", "", "", "", Icon::Close, Button::Style::Ghost}))
+        selection.close_side();
+      ui.call("Close the panel");
+    }
+    draw_side_tabs(frame, selection, ui, tabs, sight, violation ? std::nullopt : std::optional(open),
                    room.chrome.view != View::Compare || !other ? ""
                    : other->is_a                               ? "B "
                                                                : "A ");
@@ -65,6 +71,8 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
     panels.stage(room);
     if (!layout.caption.empty())
       draw_stage_caption({frame, chrome, selection, commands, ui, layout.caption});
+    if (!layout.suggestions.empty())
+      draw_suggestions({frame, chrome, selection, commands, ui, layout.suggestions});
     if (layout.work.empty()) draw_notice(chrome, ui, layout.stage);
   }
   if (!layout.heading.empty()) panels.run_heading(room);

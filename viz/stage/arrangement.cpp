@@ -28,12 +28,18 @@ constexpr std::array<Plate, 9> kPlates{{{{204, 72}, {52, 36}, 4, 30, 15},
                                         {{112, 18}, {}, 0, 12},
                                         {}}};
 constexpr std::size_t kWordsOnly = 7;  // in kPlates
+// Beside the aligned logs.
+constexpr std::array<Plate, 5> kPlatesWithNotes{{{{176, 84}, {}, 0, 27, 0, 0, 64},
+                                                 {{150, 66}, {}, 0, 22, 0, 0, 46},
+                                                 {{124, 62}, {}, 0, 18, 0, 0, 44},
+                                                 kPlates[kWordsOnly],
+                                                 {}}};
 
 void choose_type(Stage& stage) {
   constexpr std::size_t kCrowd = 8;  // servers
   const float share = stage.frame.members.size() >= kCrowd ? 0.7F : 1;
   const auto row = std::find_if(kStageTypes.begin(), kStageTypes.end(), [&](const StageType& one) {
-    return stage.area.w * share >= one.min_area.x && stage.area.h * share >= one.min_area.y;
+    return stage.panel.w * share >= one.min_area.x && stage.area.h * share >= one.min_area.y;
   });
   if (row == kStageTypes.end()) return;
   stage.font = row->font;
@@ -60,12 +66,14 @@ void begin_glide(StageKept& kept) {
 // Returns false if the servers would be too small. `disk`: as in Plate.
 bool try_plate(const Stage& stage, RingRoom room, const Plate& plate, float disk) {
   StageKept& kept = stage.kept;
-  kept.plate = {(plate.size + Vec2{0, disk}) * stage.scale(),
+  const float heading = stage.has_brief_cells() ? 0 : plate.heading;
+  kept.plate = {(plate.size + Vec2{0, disk + heading - plate.heading}) * stage.scale(),
                 plate.cell * stage.scale(),
                 plate.cells,
                 plate.min_radius,
-                plate.heading * stage.scale(),
-                disk * stage.scale()};
+                heading * stage.scale(),
+                disk * stage.scale(),
+                plate.notes * stage.scale()};
   room.plate = kept.plate.size;
   SitePlan plan = kept.plan;
   plan.plate = room.plate;
@@ -82,7 +90,10 @@ bool try_plate(const Stage& stage, RingRoom room, const Plate& plate, float disk
 void update_layout(const Stage& stage, RingRoom room) {
   constexpr float kDiskInPlate = 45;
   StageKept& kept = stage.kept;
-  if (kept.room == room && kept.plan == kept.next_plan && kept.has_disks == stage.shows_disks) return;
+  const std::size_t plates = stage.half == Stage::Half::Ring ? 2 : stage.has_brief_cells() ? 1 : 0;
+  if (std::exchange(kept.plates, plates) == plates && kept.room == room && kept.plan == kept.next_plan &&
+      kept.has_disks == stage.shows_disks)
+    return;
   // While a window is resized, the servers follow it at once.
   const bool is_resized = kept.room.area.w != room.area.w;
   if (is_resized) kept.from.clear();
@@ -90,6 +101,9 @@ void update_layout(const Stage& stage, RingRoom room) {
   kept.room = room;
   kept.plan = kept.next_plan;
   kept.has_disks = stage.shows_disks;
+  for (const Plate& plate : kPlatesWithNotes) {
+    if (stage.half == Stage::Half::Ring && try_plate(stage, room, plate, 0)) return;
+  }
   for (const Plate& plate : kPlates) {
     if (stage.shows_disks && plate.cells >= 2 && plate.size.y <= room.plate.y &&
         try_plate(stage, room, plate, kDiskInPlate))
@@ -129,7 +143,9 @@ void apply_hand_places(Stage& stage) {
 void arrange_ring(Stage& stage) {
   StageKept& kept = stage.kept;
   plan_sites(stage, kept.next_plan);
-  const Rect buttons = bounds_of(bounds_of(stage.switcher, stage.disks_button), stage.remove_server);
+  const Rect buttons = stage.half == Stage::Half::Ring
+                           ? Rect()
+                           : bounds_of(bounds_of(stage.switcher, stage.disks_button), stage.add_server);
   // Real logs know too little to fill a plate.
   const bool has_logs = stage.options.shows_logs && stage.frame.annotations.empty();
   update_layout(stage, {stage.area, buttons, stage.client, kPlates.at(has_logs ? 0 : kWordsOnly).size,
@@ -212,12 +228,16 @@ float Stage::strength_of(const MemberView& member) const {
 Stage arrange_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect& area,
                     const StageOptions& options) {
   constexpr float kSwitchS = 0.6F;
-  Stage stage{frame, selection, ui, area, options, ui.kept<StageKept>()};
+  const Rect logs = area_of_logs(frame, selection, area, options);
+  Stage stage{frame,   selection,           ui, {area.x, area.y, area.w - logs.w, area.h},
+              options, ui.kept<StageKept>()};
+  stage.panel = area;
+  if (!logs.empty()) stage.half = Stage::Half::Ring;
   // Two runs above a phone's card are so low that their rows would overlap. An answer's steps need the logs.
   constexpr float kLowestRows = 150;
   stage.rows = selection.stage.rows && (area.h >= kLowestRows || selection.guide.is_answer());
   stage.decision = shown_decision(frame, selection, ui, options.differing);
-  stage.shows_disks = shows_disks(stage);
+  stage.shows_disks = logs.empty() && shows_disks(stage);
   stage.states.resize(frame.members.size());
   stage.at.resize(frame.members.size());
   choose_type(stage);

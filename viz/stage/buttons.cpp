@@ -29,36 +29,38 @@ void arrange_buttons(Stage& stage) {
   constexpr Vec2 kMinForSwitcher{700, 240};
   const Frame& frame = stage.frame;
   const bool narrow = stage.ui.narrow();
-  const bool is_small = narrow || stage.area.w < kSmallStage;
-  Rect row{stage.area.x + (is_small ? 4.0F : 12.0F), stage.area.y + (is_small ? 6.0F : 10.0F), 0,
-           narrow ? kTouchTarget : 30};
-  row.w = stage.area.w - 2 * (row.x - stage.area.x);
-  const bool has_room =
-      stage.rows || stage.area.w >= kMinForSwitcher.x || stage.area.h >= kMinForSwitcher.y;
-  if (stage.options.offers_rows && has_pointer() && has_room &&
-      (stage.rows || !stage.selection.guide.plain))
-    stage.switcher = row.cut_left(narrow ? 50 : 112);
-  row.cut_left(stage.switcher.empty() ? 0 : 6);
+  const bool is_small = narrow || stage.panel.w < kSmallStage;
+  Rect row = stage.panel.inset(is_small ? 4.0F : 12.0F, is_small ? 6.0F : 10.0F)
+                 .cut_top(narrow ? kTouchTarget : 30);
   // An image of a run without requests needs no clients.
   const bool has_client = !frame.read_only && !stage.selection.guide.hides_client() &&
                           (has_pointer() || !frame.requests.empty() || !frame.scripted.empty());
   const float width =
       ((is_small ? 116.0F : 140.0F) + kClientButton * static_cast<float>(count_client_buttons(stage))) *
       stage.scale();
-  // In the rows, their requests pass to the left of the servers.
-  if (has_client) stage.client = stage.rows ? row.cut_left(width) : row.cut_right(width);
+  // Each button has the same place in the ring and in the rows, where requests pass to the left of the servers.
+  if (has_client) stage.client = row.cut_left(width);
   stage.client.h = has_client ? std::round(kTouchTarget * stage.scale()) : 0;
-  const Vec2 widths = narrow ? Vec2{52, 60} : Vec2{88, 108};
+  const Guidance& guide = stage.selection.guide;
+  const bool has_room =
+      stage.rows || stage.panel.w >= kMinForSwitcher.x || stage.area.h >= kMinForSwitcher.y;
+  if (!stage.options.offers_rows || !has_pointer()) return;
+  // With few controls, only those remain that take a choice of the user back.
+  if (has_room && (stage.rows || !(guide.plain || guide.has_few_controls)))
+    stage.switcher = row.cut_right(narrow ? 56 : 112);
+  row.cut_right(narrow ? 0 : 6);
+  const Vec2 widths = narrow ? Vec2{48, 58} : Vec2{88, 108};
+  const float membership =
+      stage.options.offers_membership && !guide.has_few_controls ? widths.x + widths.y + 4 : 0;
   // A step of an answer decides itself whether it shows the disks.
   if (const float disks = narrow ? 48 : 56;
-      !stage.switcher.empty() && frame.cluster != nullptr && frame.player == raft::kNone &&
-      !stage.selection.guide.details &&
-      row.w >= disks + (stage.options.offers_membership ? widths.x + widths.y + 4 : 0))
-    stage.disks_button = row.cut_left(disks);
-  if (!stage.options.offers_membership || row.w < widths.x + widths.y + 4) return;
-  if (stage.rows) row.cut_left(row.w - widths.x - widths.y);
-  stage.add_server = row.cut_left(widths.x);
-  stage.remove_server = row.cut_left(widths.y);
+      (guide.has_few_controls ? stage.selection.stage.shows_disks : !stage.switcher.empty()) &&
+      frame.cluster != nullptr && frame.player == raft::kNone && !guide.details &&
+      row.w >= disks + membership)
+    stage.disks_button = row.cut_right(disks);
+  if (membership == 0 || row.w < membership) return;
+  stage.remove_server = row.cut_right(widths.y);
+  stage.add_server = row.cut_right(widths.x);
 }
 
 void draw_switcher(const Stage& stage) {
@@ -75,9 +77,10 @@ void draw_switcher(const Stage& stage) {
     // A phone has room only for the other one.
     if (ui.narrow() && rows == stage.rows) continue;
     const char* label = rows ? "Rows" : "Ring";
+    const char* shown = !ui.narrow() ? label : rows ? "→ Rows" : "→ Ring";
     const Button::Style style =
         ui.narrow() || rows == stage.rows ? Button::Style::Plain : Button::Style::Ghost;
-    if (ui.button(area.cut_left(width), {rows ? "stage.rows" : "stage.ring", label,
+    if (ui.button(area.cut_left(width), {rows ? "stage.rows" : "stage.ring", shown,
                                          rows ? "Aligns the logs, as in the paper's figures."
                                               : "Shows elections and the network.",
                                          "Shift + O", Icon::None, style}))
@@ -89,13 +92,14 @@ void draw_switcher(const Stage& stage) {
 void draw_disks_button(const Stage& stage) {
   if (stage.disks_button.empty()) return;
   StageView& view = stage.selection.stage;
+  const bool is_on = shows_disks(stage);  // in either half
   if (stage.ui.button(stage.disks_button.inset(0, stage.ui.narrow() ? 0 : 3),
                       {"stage.disks", "Disks", "Shows what each server has on its disk.", "", Icon::None,
-                       stage.shows_disks ? Button::Style::Plain : Button::Style::Ghost})) {
-    view.shows_disks = !stage.shows_disks;
-    view.hides_disks = stage.shows_disks && stage.frame.notable_disk != raft::kNone;
+                       is_on ? Button::Style::Plain : Button::Style::Ghost})) {
+    view.shows_disks = !is_on;
+    view.hides_disks = is_on && stage.frame.notable_disk != raft::kNone;
   }
-  stage.ui.call("Disks", stage.shows_disks);
+  stage.ui.call("Disks", is_on);
 }
 
 void draw_membership(const Stage& stage, CommandSink& commands) {

@@ -40,6 +40,7 @@ constexpr std::array<CalloutStyle, 10> kCalloutStyles{{{false, false, TallyForm:
 // A bar beside the links is better than dots on them, but those are better than a lost row.
 constexpr float kCostOfCuttingLinks = 70;
 constexpr float kCostOfBriefReason = 80;  // more than covering a wall or the links
+constexpr float kCostOfOtherPlace = 130;  // than its fixed one: more than any brief form with dots
 constexpr float kCostOfLostRow = 200;
 constexpr float kCostOfLostHarm = 2000;
 
@@ -218,7 +219,7 @@ Passing<Rect> places_in_ring(const Stage& stage, std::size_t member, Vec2 size) 
   const StatePlaces& state = stage.states[member];
   const float away = outer_radius(stage.radius) + 8;
   const Rect plate = state.whole.empty() ? box_around(at, {2 * away, 2 * away}) : state.whole;
-  const float out = at.x < stage.area.center().x + 1 ? -1 : 1;  // the clients are on the right
+  const float out = at.x < stage.area.center().x - 1 ? -1 : 1;  // the clients are on the left
   const float up = at.y < stage.area.center().y ? -1 : 1;
   const Vec2 beside{away + size.x / 2, away + size.y / 2};
   const Vec2 beyond{(plate.w + size.x) / 2 + 6, (plate.h + size.y) / 2 + 6};
@@ -279,6 +280,16 @@ bool cuts_links(const Stage& stage, std::size_t member, const Rect& box) {
   });
 }
 
+// A block grows away from its server, so that its near edge stays in place.
+Rect fixed_place(const Stage& stage, std::size_t member, Vec2 size) {
+  const StatePlaces& state = stage.states[member];
+  const float share = state.side == Seat::Side::Right ? 0 : state.side == Seat::Side::Left ? 1 : 0.5F;
+  const Rect box{state.notes.x + (state.notes.w - size.x) * share,
+                 state.side == Seat::Side::Above ? state.notes.bottom() - size.y - 3 : state.notes.y + 3,
+                 size.x, size.y};
+  return stage.placer.inside(box.inset(-4, 0)).inset(4, 0);
+}
+
 // Adds the places for the panel's newest form.
 void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, LabelRequest& request) {
   const CalloutPanel::Form& form = panel.forms.back();
@@ -291,7 +302,12 @@ void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, La
     cost += lost.tone == Tone::Harm ? kCostOfLostHarm
             : is_essential(lost)    ? 4 * kCostOfLostRow
                                     : kCostOfLostRow;
-  const float cost_of_form = style.is_bare ? cost : style.cost;
+  float cost_of_form = style.is_bare ? cost : style.cost;
+  if (!stage.states[panel.member].notes.empty() && !style.is_floating) {
+    request.candidates.push_back({fixed_place(stage, panel.member, size), cost, panel.forms.size() - 1});
+    cost += kCostOfOtherPlace;
+    cost_of_form += kCostOfOtherPlace;
+  }
   auto* places = stage.rows ? places_in_row : explains ? places_in_ring<true> : places_in_ring<false>;
   float step = stage.rows ? 3 : 12;
   if (stage.rows && counts) places = tally_places_in_row;
@@ -324,7 +340,7 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
                                                  : is_deciding               ? Priority::Decision
                                                  : first.tone == Tone::Quiet ? Priority::Note
                                                                              : Priority::Count};
-  request.key = {"callouts", stage.at[panel.member]};
+  if (stage.states[panel.member].notes.empty()) request.key = {"callouts", stage.at[panel.member]};
   for (std::size_t index = 0; index < kCalloutStyles.size(); ++index) {
     const CalloutStyle& style = kCalloutStyles.at(index);
     if ((style.is_in_line && !stage.rows) || (style.is_floating && first.tone != Tone::Harm)) continue;
@@ -395,12 +411,16 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
                          stage.options.differing,
                          stage.is_selected(member),
                          stage.rows};
-  if (!has_losses_at_indexes(stage, member) && !shown_losses(stage, member).empty())
+  if (stage.half != Stage::Half::Ring && !has_losses_at_indexes(stage, member) &&
+      !shown_losses(stage, member).empty())
     context.loss = loss_in_words(member);
   if (shows_values(context, member) && !member.store.empty())
     context.values = newest_values(member.store, stage.ui.medium(stage.font, 0), 9 * stage.font);
   if (stage.rows) add_log_notes(stage, member, context.log_notes);
+  const bool is_of_log = stage.half == Stage::Half::Logs;
+  if (is_of_log && context.loss.empty()) return std::move(context.log_notes);
   Passing<Callout> rows = shown_callouts(context, member);
+  if (is_of_log) std::erase_if(rows, [](const Callout& row) { return row.kind != Kind::Lost; });
   // Its disk says that it is syncing.
   if (has_disk_below(stage, stage.index_of(member.id)) && !context.is_selected &&
       member.held_replies.empty())
@@ -442,7 +462,9 @@ void draw_callouts(const Stage& stage) {
     }
     const Candidate& placed = stage.placer.placed(panel.handle);
     if (placed.box.empty()) continue;
-    stage.ui.region("callouts." + digits(member.id.value()), placed.box);
+    stage.ui.region(
+        (stage.half == Stage::Half::Logs ? "log_notes." : "callouts.") + digits(member.id.value()),
+        placed.box);
     if (!stage.rows &&
         (may_stray(stage, panel) || std::any_of(panel.rows.begin(), panel.rows.end(), is_essential)))
       draw_tether(stage, panel.member, placed.box);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "viz/drawing/sentences.h"
 #include "viz/stage/parts.h"
 
 namespace raftarium::viz {
@@ -26,19 +27,19 @@ bool caption_link(Ui& ui, Rect& row, const char* name, const char* words, const 
   return it.clicked;
 }
 
-// A narrow caption has only Details.
-void draw_caption_links(const Caption& caption, Selection& selection, CommandSink& commands, Ui& ui,
-                        Rect& row) {
+// A narrow caption has only Details. `has_details`: it is about a decision that the user can look into.
+void draw_caption_links(const Caption& caption, bool has_details, Selection& selection,
+                        CommandSink& commands, Ui& ui, Rect& row) {
   if (row.w >= 700 && *caption.citation != '\0' && selection.story.offers_answers &&
       !selection.guide.is_calm()) {
-    if (selection.code.offered &&
+    if (has_details && selection.code.offered && !selection.guide.has_few_controls &&
         caption_link(ui, row, "caption.code", "Code", "The line of the engine that has decided."))
       selection.open(Tab::Code);
     if (caption_link(ui, row, "caption.answer", "Why?", "Read the answer that explains this."))
       commands.steer(cmd::ExplainLine{caption.citation});
   }
-  if (caption_link(ui, row, "caption.details", "Details",
-                   "The fields of the message, and what else the server did."))
+  if (has_details && caption_link(ui, row, "caption.details", "Details",
+                                  "The fields of the message, and what else the server did."))
     selection.open_popup = "details";
 }
 
@@ -53,10 +54,11 @@ void draw_caption(const Caption& caption, const DecisionMark* decision, Selectio
   fill(ui.list(), {area.x, area.y, area.w, 1}, ink(is_harm ? theme.bad : theme.line));
   ui.region("panel.caption", area);
   Rect room = area.inset(area.w < kSmallStage ? 10 : 22, 4);
-  if (decision != nullptr && !decision->title.empty()) {
-    ui.region("stage.decision", area);
-    if (has_pointer()) draw_caption_links(caption, selection, commands, ui, room);
-  }
+  const bool has_decision = decision != nullptr && !decision->title.empty();
+  if (has_decision) ui.region("stage.decision", area);
+  const bool has_few = selection.guide.has_few_controls;
+  if (has_pointer() && (has_decision || has_few))
+    draw_caption_links(caption, has_decision && !(has_few && ui.live()), selection, commands, ui, room);
   // Its width stays while its digits change, so that the text beside it is not wrapped anew. A narrow caption has it
   // before the reason.
   const bool has_room_for_time =
@@ -68,7 +70,7 @@ void draw_caption(const Caption& caption, const DecisionMark* decision, Selectio
     draw_text(ui.list(), pen, {box.right() - 6, box.center().y}, caption.when, Align::Right);
     ui.region("caption.when", box);
   }
-  const Words reason =
+  Words reason =
       caption.when.empty() || has_room_for_time ? caption.why : "(" + caption.when + ") " + caption.why;
   const Rgb color = is_harm ? theme.bad : caption.tone == Caption::Tone::Pending ? theme.muted : theme.text;
   const auto pens_of = [&](Vec2 sizes) {
@@ -83,6 +85,7 @@ void draw_caption(const Caption& caption, const DecisionMark* decision, Selectio
     return is_short && heights.x + kWhyGap + heights.y <= room.h && (sizes.x < 24 || area.h >= 96) &&
            (sizes.x <= type::kLarge || room.w >= 440);
   };
+  if (!fits(kCaptionTypes.back())) reason.resize(first_sentence(reason).size());
   const auto [what, why] = pens_of(*std::find_if(kCaptionTypes.begin(), kCaptionTypes.end() - 1, fits));
   const Words first = fitted_lines(what, caption.what, room.w, static_cast<int>(room.h / what.size));
   const float above = wrapped_height(what, room.w + 1, first);

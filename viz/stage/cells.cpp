@@ -147,9 +147,9 @@ void draw_snapshot_shape(Ui& ui, const Rect& block) {
   }
 }
 
-void draw_snapshot_block(Ui& ui, const MemberView& member, raft::Index index, const Rect& block,
-                         float size) {
-  draw_snapshot_shape(ui, block);
+void draw_snapshot_block(Ui& ui, const MemberView& member, raft::Index index, const Rect& block, float size,
+                         bool is_synced) {
+  is_synced ? draw_snapshot_shape(ui, block) : dashed_cell(ui.list(), block, ink(ui.theme().text));
   const Pen bold = ui.semibold(size, ui.theme().text);
   const Pen small = ui.regular(std::min(size, (block.w - kStackDepth) / 4.7F), ui.theme().text);
   const float room = block.w - kStackDepth - 4;

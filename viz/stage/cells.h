@@ -14,6 +14,10 @@ inline constexpr float kCellCorner = 5;
 // A cell has three looks. Dashed: not committed. A solid outline with a tint: committed. Filled: its server knows that.
 // `size`: of its type; 0: no text, for a cell that is partly out of view.
 void draw_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
+inline EntryView without_term(EntryView entry) {
+  entry.shows_term = false;
+  return entry;
+}
 // An entry that its log has lost, struck out. It is red if it was committed.
 void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
 // Only the text, the term and the mark of a retry.
@@ -26,9 +30,9 @@ constexpr float eased(float share) { return share * share * (3 - 2 * share); }
 
 // A stack of cells, without words.
 void draw_snapshot_shape(Ui& ui, const Rect& block);
-// The server's snapshot that replaces the log through `index`, with its state.
-void draw_snapshot_block(Ui& ui, const MemberView& member, raft::Index index, const Rect& block,
-                         float size);
+// The server's snapshot that replaces the log through `index`, with its state. It is dashed until it is synced.
+void draw_snapshot_block(Ui& ui, const MemberView& member, raft::Index index, const Rect& block, float size,
+                         bool is_synced = true);
 
 // Only a simulation knows the values in a state machine, and a player knows only their own.
 inline bool knows_values(const Frame& frame, const MemberView& member) {

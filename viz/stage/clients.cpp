@@ -8,6 +8,7 @@
 #include "viz/drawing/text.h"
 #include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
+#include "viz/frame/marks/focus.h"
 #include "viz/frame/message_words.h"
 #include "viz/stage/parts.h"
 
@@ -17,7 +18,7 @@ namespace {
 constexpr float kDotRadius = 5;  // px
 
 // The request shown in the clients' box: that of the decision, the newest open one, or the one that ended last. A stale
-// read stays until another request ends, because it must not be missed.
+// read stays for as long as the caption tells of it, or until another request is sent.
 const RequestView* shown_request(const Stage& stage) {
   const Frame& frame = stage.frame;
   const DecisionMark* decision = stage.decision;
@@ -30,7 +31,10 @@ const RequestView* shown_request(const Stage& stage) {
     if (request.open) open = &request;
     if (!request.open && (ended == nullptr || request.done_us >= ended->done_us)) ended = &request;
   }
-  return open == nullptr || (ended != nullptr && ended->stale) ? ended : open;
+  const bool stays =
+      ended != nullptr && ended->stale && open != nullptr &&
+      (open->sent_us < ended->done_us || (frame.focus != nullptr && frame.focus->request == ended->id));
+  return open == nullptr || stays ? ended : open;
 }
 
 bool waits_for(const RequestView& request, raft::NodeId member) {
@@ -71,6 +75,8 @@ ClientWords words_of_box(const Stage& stage, const RequestView* request) {
     return {"Client: stale read", Words(request->value) + ", not " + request->missed, true};
   if (buttons == 1) return {request->read ? Words("read ") + request->value : "done: " + what, "Write"};
   if (request->read) return {"Client read", Words(request->value)};
+  if (request->written && what.starts_with("write ") && what.size() <= 16)
+    return {"Client", what.substr(6) + " is saved"};
   return {"Client: done", what};
 }
 
@@ -89,10 +95,14 @@ void press_client_buttons(const Stage& stage, CommandSink& commands) {
   const auto is_pressed = [&](const char* name, const char* label, const char* tooltip) {
     Rect box = rest.cut_left(width);
     box.cut_left(2);
-    const bool pressed = stage.ui.button(box, {name, "", tooltip, "", Icon::None, Button::Style::Plain});
+    const bool is_next = stage.selection.guide.suggests_write && std::string_view(name) == "stage.write";
+    const bool pressed = stage.ui.button(
+        box, {name, "", tooltip, "", Icon::None, is_next ? Button::Style::Primary : Button::Style::Plain});
     stage.ui.call(label);
-    draw_text(stage.ui.list(), stage.ui.semibold(stage.small, stage.ui.theme().text), box.center(), label,
-              Align::Center);
+    draw_text(
+        stage.ui.list(),
+        stage.ui.semibold(stage.small, is_next ? ink_on(stage.ui.theme().accent) : stage.ui.theme().text),
+        box.center(), label, Align::Center);
     return pressed;
   };
   if (buttons > 1 && is_pressed("stage.write", "Write", text::kClient))
@@ -202,9 +212,10 @@ void hint_of_mark(const Stage& stage, const RequestMark& mark) {
 void draw_requests(const Stage& stage, const Hovered& hovered) {
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
-  const bool is_busy = strength_of_clients(stage) < 1 || !stage.arrived.arrows.empty() ||
-                       (stage.leading.message != nullptr && !is_routine(*stage.leading.message) &&
-                        stage.decision != nullptr);
+  const bool is_busy = !stage.frame.clock && !ui.frozen() &&
+                       (strength_of_clients(stage) < 1 || !stage.arrived.arrows.empty() ||
+                        (stage.leading.message != nullptr && !is_routine(*stage.leading.message) &&
+                         stage.decision != nullptr));
   for (const RequestMark& mark : stage.asked) {
     const bool chosen = stage.selection.request_shown && stage.selection.request == mark.request->id;
     ui.reachable("asked." + digits(stage.frame.members[mark.member].id.value()),
@@ -219,19 +230,57 @@ void draw_requests(const Stage& stage, const Hovered& hovered) {
   }
 }
 
+// A client's messages take almost no virtual time, so they cross in real time, while the caption tells of them.
+void draw_travelling_request(const Stage& stage) {
+  Ui& ui = stage.ui;
+  const Focus* focus = stage.frame.focus.get();
+  if (focus == nullptr || stage.client.empty()) return;
+  const float share = ui.changed("client.travel", focus->serial, static_cast<float>(kClientTravelS));
+  const auto& all = stage.frame.requests;
+  const auto request = std::find_if(all.begin(), all.end(),
+                                    [&](const RequestView& one) { return one.id == focus->request; });
+  if (!stage.frame.clock || request == all.end() || focus->kind == Focus::Kind::Load ||
+      stage.decision != nullptr)
+    return;
+  const bool is_reply = request->status == sim::RequestState::Committed;
+  const std::size_t server = stage.index_of(request->node);
+  if (server >= stage.at.size() || is_reply != (focus->kind == Focus::Kind::Reply) ||
+      (!is_reply && (!request->open || share >= 1)))
+    return;
+  const Curve& way = stage.route_from_client(server).curve;
+  const Curve curve = is_reply ? way.reversed() : way;
+  const Words words = !is_reply       ? request_in_short(*request)
+                      : request->read ? Words(request->value)
+                                      : Words("saved");
+  const Pen pen = ui.semibold(stage.small, is_reply ? ui.theme().text : ui.theme().ground);
+  const Words label = fitted(pen, words, 9 * stage.small);
+  const Rect box = stage.placer.inside(box_around(
+      curve.at(0.15F + 0.65F * eased(share)), {text_width(pen, label) + stage.small, 1.8F * stage.small}));
+  draw_stage_line(stage, curve.points(), {ink(ui.theme().text), 2, 11 * stage.scale()});
+  if (share >= 1) return;  // the client's box has the result
+  fill(ui.list(), box, ink(is_reply ? ui.theme().panel : ui.theme().text), box.h / 2);
+  outline(ui.list(), box, ink(ui.theme().text), box.h / 2, 1.5F);
+  draw_text(ui.list(), pen, box.center(), label, Align::Center);
+  ui.region(is_reply ? "client.reply" : "client.request", box);
+}
+
 int count_client_buttons(const Stage& stage) {
   const Guidance& guide = stage.selection.guide;
   if (!has_pointer() || guide.plain || guide.is_answer() || stage.frame.player != raft::kNone) return 0;
   constexpr float kMinForRead = 600;  // px; beside a chart, the buttons for servers need the room
   constexpr float kMinForBoth = 700;
-  if (!stage.ui.narrow() && stage.area.w < kMinForRead) return 0;
-  return stage.ui.narrow() || stage.area.w < kMinForBoth || sites_in(stage.frame) != nullptr ? 1 : 2;
+  if (sites_in(stage.frame) != nullptr && (stage.ui.narrow() || stage.panel.w >= kMinForRead)) return 1;
+  if (guide.has_few_controls) return 2;
+  if (!stage.ui.narrow() && stage.panel.w < kMinForRead) return 0;
+  return stage.ui.narrow() || stage.panel.w < kMinForBoth ? 1 : 2;
 }
 
 Item client_item(const Stage& stage, CommandSink& commands) {
   if (stage.client.empty() || stage.selection.guide.hides_client()) return {};
-  const Item it = stage.ui.item("client", box_of_client(stage));
-  stage.ui.call("Write");
+  // Beside the button Write, the box is no second stop for the keyboard.
+  const bool has_write = count_client_buttons(stage) > 1;
+  const Item it = stage.ui.item("client", box_of_client(stage), !has_write);
+  stage.ui.call(has_write ? "Client" : "Write");
   const RequestView* shown = shown_request(stage);
   stage.ui.tooltip(shown == nullptr ? Words(text::kClient)
                                     : Words(shown->text) + ": " + shown->state + ". " + text::kClient,

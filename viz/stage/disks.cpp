@@ -180,12 +180,14 @@ DiskNote note_of_disk(const DiskStrip& strip) {
   if (strip.log.is_damaged) return {"damaged: cannot be read further", "damaged", theme.bad};
   if (shows_cut(member)) return {"torn tail is cut off", "cut off", theme.text};
   if (crash != nullptr && member.process == Process::Crashed) {
+    if (!member.stopped_by.empty()) return {"disk failed", "failed", theme.bad};
+    if (!crash->lost_snapshot.is_zero()) return {"unsynced snapshot is lost", "snapshot lost", theme.bad};
     if (crash->entries.empty()) return {"torn tail", "torn", theme.bad};
     const StoredState last = crash->has_torn_tail ? StoredState::Torn : crash->entries.back().state;
     return {outcome_in_words(member), name_of(last), last == StoredState::Kept ? theme.text : theme.bad};
   }
   const bool is_synced =
-      strip.log.is_vote_synced &&
+      strip.log.is_vote_synced && strip.log.is_snapshot_synced &&
       (strip.log.entries.empty() || strip.log.entries.back().state == StoredState::Synced);
   if (!is_synced && member.sync_ends_us == 0) return {"not synced", "not synced", theme.warning};
   if (!is_synced) return {"syncing", "syncing", theme.text};
@@ -297,7 +299,8 @@ void draw_disks(const Stage& stage) {
     outline(ui.list(), strip.whole, ink(ui.theme().line), kCellCorner + 2);
     ui.region("disk.strip." + digits(strip.member.id.value()), strip.whole);
     if (const Rect block = strip.snapshot(); !block.empty())
-      draw_snapshot_block(ui, strip.member, strip.log.snapshot, block, strip.size);
+      draw_snapshot_block(ui, strip.member, strip.log.snapshot, block, strip.size,
+                          strip.log.is_snapshot_synced);
     draw_records(strip);
     if (const Rect cell = shows_cut(strip.member) ? strip.cell(strip.log.last.index + 1) : Rect();
         !cell.empty())

@@ -114,11 +114,17 @@ std::uint64_t next_under(const Stage& stage, const MessageView& message) {
   return next != all.end() ? next->id : std::find_if(all.begin(), all.end(), here)->id;
 }
 
-void click(const Stage& stage, const Hovered& hovered, CommandSink& commands) {
+void click(const Stage& stage, const Stage* logs, const Hovered& hovered, CommandSink& commands) {
   Selection& selection = stage.selection;
   selection.stage.offers_for = {};
   stage.kept.bar = {};
-  if (hovered.member != SIZE_MAX) {
+  // A click that closes a server's buttons must not cut a link that it happens to hit.
+  const bool only_closes = !stage.offers.empty() && hovered.link_end != nullptr;
+  if (logs != nullptr && logs->area.contains(vec(ImGui::GetIO().MousePos))) {
+    click_on_logs_beside(*logs);
+  } else if (only_closes) {
+    selection.clear();
+  } else if (hovered.member != SIZE_MAX) {
     selection.select(stage.frame.members[hovered.member].id);
     selection.stage.offers_for = selection.subject();
   } else if (const MessageView* message =
@@ -179,7 +185,7 @@ std::vector<Vec2> places_for(const Stage& stage, const Polyline& stroke) {
   return places;
 }
 
-void press_and_drag(Stage& stage, const Hovered& hovered, const Item& item, Vec2 pointer,
+void press_and_drag(Stage& stage, const Stage* logs, const Hovered& hovered, const Item& item, Vec2 pointer,
                     CommandSink& commands) {
   Gesture& gesture = stage.selection.stage.gesture;
   if (item.held && gesture.kind == Gesture::Kind::None && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
@@ -218,7 +224,7 @@ void press_and_drag(Stage& stage, const Hovered& hovered, const Item& item, Vec2
   }
   if (item.held || gesture.kind == Gesture::Kind::None) return;
   if (gesture.kind == Gesture::Kind::Press && stage.ui.counts(what_click_does(hovered)))
-    click(stage, hovered, commands);
+    click(stage, logs, hovered, commands);
   if (gesture.kind == Gesture::Kind::DrawCut) {
     for (sim::Command& command :
          commands_for_stroke(stage.frame, gesture.stroke, places_for(stage, gesture.stroke), kCutReach)) {
@@ -343,24 +349,36 @@ Hovered pick(const Stage& stage, Vec2 pointer) {
   return hovered;
 }
 
+// A pointer that rests where messages pass is not after one.
+bool aims_at_message(const Stage& stage, Vec2 pointer) {
+  constexpr float kNear = 28;  // px
+  constexpr double kRestS = 0.8;
+  double& rests_s = stage.kept.pointer_rests_s;
+  rests_s = vec(ImGui::GetIO().MouseDelta) == Vec2{} ? rests_s + stage.ui.real_s() : 0;
+  return rests_s < kRestS && std::any_of(stage.message_at.begin(), stage.message_at.end(),
+                                         [&](Vec2 at) { return length(at - pointer) < kNear; });
+}
+
 }  // namespace
 
 float reach_of(const Stage& stage, float radius) {
   return stage.ui.narrow() ? std::max(radius + 10, kTouchTarget / 2) : radius + 4;
 }
 
-StageInput take_input(Stage& stage, CommandSink& commands) {
+StageInput take_input(Stage& stage, const Stage* logs, CommandSink& commands) {
   StageInput input;
   list_stage(stage);
   press_offers(stage, commands);
   input.lists = walk_stage(stage);
   input.client = client_item(stage, commands);
   draw_membership(stage, commands);
-  input.stage = stage.ui.item("stage", stage.area, false);
+  input.stage = stage.ui.item("stage", stage.panel, false);
   const Vec2 pointer = vec(ImGui::GetIO().MousePos);
-  if (input.stage.hovered || input.stage.held) input.hovered = pick(stage, pointer);
-  if (!stage.rows) zoom_and_pan(stage, input.stage, pointer);
-  press_and_drag(stage, input.hovered, input.stage, pointer, commands);
+  const bool is_on_logs = logs != nullptr && logs->area.contains(pointer);
+  if ((input.stage.hovered || input.stage.held) && !is_on_logs) input.hovered = pick(stage, pointer);
+  if (!stage.rows && !is_on_logs) zoom_and_pan(stage, input.stage, pointer);
+  stage.selection.stage.is_aiming = aims_at_message(stage, pointer) && input.stage.hovered;
+  press_and_drag(stage, logs, input.hovered, input.stage, pointer, commands);
   if (!ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return input;
   if (input.client.hovered) {
     stage.selection.ask_for_menu(MenuPage::Ask, raft::kNone, pointer);

@@ -125,7 +125,7 @@ void draw_link_fault(const Stage& stage, const LinkView& link, const Route& rout
   const bool is_aside = !stage.arrived.arrows.empty() && stage.arrived.arrows.front().end == 1;
   if (is_one_way || link.from < link.to)
     draw_stage_line(stage, route.curve.points(),
-                    {ink(theme.bad, is_aside ? 0.25F : 0.6F), 1.5F, is_one_way ? 8.0F : 0.0F, true});
+                    {ink(theme.bad, is_aside ? 0.4F : 0.9F), 2.5F, is_one_way ? 8.0F : 0.0F, true});
   if (const Vec2 end = link_end(stage, link); stage.placer.is_free(box_around(end, {9, 9})))
     cross(stage.ui.list(), end, 4, ink(theme.bad, is_aside ? 0.45F : 1), 2);
 }

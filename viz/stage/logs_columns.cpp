@@ -177,7 +177,7 @@ void measure_columns(const Frame& frame, const Selection& selection, const Decis
     // Rows that are too low for pointers have the numbers while a server is selected.
     const bool is_wanted =
         matrix.lane == 0 || (!matrix.has_pointers() && selection.chosen && selection.member != raft::kNone);
-    if (selection.guide.basics() || !is_wanted ||
+    if (selection.guide.plain || (matrix.lane > 0 && selection.guide.basics()) || !is_wanted ||
         (!is_wide && room - width < count * std::min(wanted, text + 40)))
       return 0.0F;
     room -= width;

@@ -139,7 +139,7 @@ void draw_folded_entries(const LogRow& row, Ui& ui) {
   const raft::Index last = std::min(fold.last, row.member.status.last_index);
   const Words range =
       digits(fold.first.value()) + (last > fold.first ? "–" + digits(last.value()) : Words());
-  outline(ui.list(), block.inset(0.5F, 0.5F), ink(ui.theme().muted), kCellCorner, 1.5F);
+  fill(ui.list(), block, ink(blend(ui.theme().ground, ui.theme().muted, 0.35F)), kCellCorner);
   const float size = row.matrix.text_size();
   Rect upper = block.inset(0, std::max(0.0F, block.h / 2 - 1.3F * size));
   const bool has_two_lines = block.h >= 2.5F * size && last == fold.last;

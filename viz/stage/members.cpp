@@ -35,14 +35,14 @@ const char* role_word(raft::Role role) {
   return "follower";
 }
 
-namespace {
-
 ServerShape shape_of(const MemberView& member, Standing standing) {
   const bool outside = standing == Standing::Outside;
   ServerShape shape{member.status.soft_state.role, member.process, standing == Standing::Learner, outside};
   if (!member.known.role && !outside) shape.role.reset();
   return shape;
 }
+
+namespace {
 
 void draw_timer(Ui& ui, const MemberView& member, const ServerShape& shape, Vec2 at, float r) {
   if (member.lease) draw_lease_ring(ui, at, r, member.lease->share_left());

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
 #include "viz/stage/parts.h"
@@ -14,7 +15,7 @@ namespace {
 using Cause = DecisionMark::Cause;
 
 constexpr float kDropsAt = 0.55F;          // share of the way at which the network drops a message
-constexpr std::size_t kMaxQuietLines = 6;  // in a crowd, dots have no lines
+constexpr std::size_t kMaxQuietLines = 6;  // in a crowded ring, dots have no lines
 constexpr float kCostOfCoveringArrow = 25;
 constexpr int kPointedRank = 8;
 
@@ -94,7 +95,9 @@ int rank_of(const Stage& stage, const MessageView& view) {
 // A step shows only the requests that it has sent. The others appear when the pointer comes near.
 bool is_in_sight(const Stage& stage, const MessageView& view, Vec2 at) {
   constexpr float kNear = 70;  // px
-  const bool is_still = stage.decision != nullptr && stage.decision->is_current;
+  // While a run plays, its stops only dim the others, or the picture would cut.
+  const bool is_still =
+      stage.decision != nullptr && stage.decision->is_current && !stage.frame.clock && !stage.ui.frozen();
   if (!is_still || length(vec(ImGui::GetIO().MousePos) - at) < kNear) return true;
   if (!shows_step(stage) || !stage.decision->pointed.messages.empty()) return rank_of(stage, view) > 0;
   return is_sent_in_step(stage, view) && !raft::is_response(view.message.type) && !is_routine(view) &&
@@ -124,13 +127,51 @@ void add_snapshot_state(const Stage& stage, const raft::Message& message, Featur
     lead.label += ": " + newest_values(sender->saved_store, lead_pen(stage), 6 * stage.font);
 }
 
+// Texts that refer to a message quote its label, so entries travel as cells only where no text leads.
+void add_cargo(const Stage& stage, const raft::Message& message, FeaturedMessage& lead) {
+  constexpr std::size_t kMaxCells = 3;
+  const MemberView* sender = find_member(stage.frame, message.from);
+  if (message.type != raft::MessageType::MsgApp || sender == nullptr || !stage.has_brief_cells() ||
+      message.term != sender->status.hard_state.term || message.entries.size() > kMaxCells)
+    return;
+  for (const raft::Entry& entry : message.entries) {
+    const EntryView* own = entry_at(*sender, entry.index);
+    if (own == nullptr || own->term != entry.term) return lead.cargo.clear();
+    lead.cargo.push_back(own);
+  }
+}
+
+float width_of_cargo_cell(const Stage& stage, const EntryView& entry) {
+  const std::string_view text =
+      entry.kind == EntryView::Kind::NoOp ? "no-op" : std::string_view(entry.text);
+  return std::min(text_width(stage.ui.semibold(stage.small, 0), text), 6 * stage.small) +
+         1.4F * stage.small;
+}
+
+Vec2 size_of_cargo(const Stage& stage, const FeaturedMessage& lead) {
+  float width = 0;
+  for (const EntryView* entry : lead.cargo) width += width_of_cargo_cell(stage, *entry);
+  return {width, 2 * stage.small};
+}
+
+void draw_cargo(const Stage& stage, const FeaturedMessage& lead, Rect box) {
+  fill(stage.ui.list(), box, ink(stage.ui.theme().ground), kCellCorner);
+  for (const EntryView* entry : lead.cargo) {
+    const Rect cell = box.cut_left(width_of_cargo_cell(stage, *entry)).inset(1, 0);
+    draw_cell(stage.ui, entry->kind == EntryView::Kind::Initial ? *entry : without_term(*entry), cell,
+              stage.small);
+  }
+}
+
 // On the first arrow, as near to `share` as there is room, or else on another arrow.
 void request_label(Stage& stage, FeaturedMessage& lead, const char* name, float share, Priority priority) {
   constexpr int kSteps = 24;
   LabelRequest request{name, priority, {}, true};
   for (const std::size_t form : {0U, 1U}) {
     const std::string_view text = form == 0 ? std::string_view(lead.label) : lead.brief;
-    const Vec2 size{text_width(lead_pen(stage), text) + 1.3F * stage.font, 1.8F * stage.font};
+    const Vec2 size = form == 0 && !lead.cargo.empty()
+                          ? size_of_cargo(stage, lead)
+                          : Vec2{text_width(lead_pen(stage), text) + 1.3F * stage.font, 1.8F * stage.font};
     for (std::size_t i = 0; i < std::min<std::size_t>(lead.arrows.size(), 3) && !text.empty(); ++i) {
       const FeaturedMessage::Arrow& arrow = lead.arrows[i];
       for (int step = 0; step <= 2 * kSteps; ++step) {
@@ -239,6 +280,10 @@ void draw_lead_label(const Stage& stage, const FeaturedMessage& lead, bool is_ho
   const Candidate& placed = stage.placer.placed(lead.handle);
   if (placed.box.empty()) return;
   Ui& ui = stage.ui;
+  if (!lead.cargo.empty() && placed.form == 0) {
+    draw_cargo(stage, lead, placed.box);
+    return ui.region(region, placed.box);
+  }
   if (lead.is_snapshot) {
     draw_snapshot_shape(ui, placed.box);
     draw_text(ui.list(), lead_pen(stage, ui.theme().text), placed.box.center() + Vec2{2, 0},
@@ -273,6 +318,7 @@ void draw_leading(const Stage& stage) {
   const raft::Message& message = lead.message->message;
   const Rgb color = message_line_color(stage.ui.theme(), message);
   const Rgb faint = blend(stage.ui.theme().ground, color, 0.45F);
+  Passing<Rect> drawn;  // cells on the other arrows
   for (const FeaturedMessage::Arrow& arrow : lead.arrows) {
     const bool is_lost = arrow.end < 1;
     if (has_whole_arrows(stage)) {
@@ -288,6 +334,11 @@ void draw_leading(const Stage& stage) {
     const bool has_label = &arrow == &lead.arrows.front() && !stage.placer.placed(lead.handle).box.empty();
     if (is_lost && arrow.head == arrow.end) {
       draw_loss(stage, arrow, 5.5F);
+    } else if (const Rect box = box_around(head, size_of_cargo(stage, lead));
+               !has_label && !lead.cargo.empty() && stage.placer.is_free(box) &&
+               std::none_of(drawn.begin(), drawn.end(),
+                            [&](const Rect& other) { return overlap(other, box); })) {
+      draw_cargo(stage, lead, drawn.emplace_back(box));
     } else if (!has_label && stage.placer.is_free(box_around(head, {4, 4}))) {
       draw_message_dot(stage.ui, message, head, 5 * stage.scale());
     }
@@ -299,11 +350,14 @@ void draw_leading(const Stage& stage) {
 void draw_quiet(const Stage& stage) {
   Ui& ui = stage.ui;
   const Faded faded(ui, stage.arrived.arrows.empty() && stage.leading.arrows.empty() ? 1 : kSteppedBack);
-  const bool has_lines = stage.quiet.size() <= (stage.rows ? kMaxQuietLines / 2 : kMaxQuietLines);
+  const bool has_lines = stage.rows || stage.quiet.size() <= kMaxQuietLines;
+  Passing<std::pair<raft::NodeId, raft::NodeId>> tracks;  // one for each link
   for (const QuietMessage& one : stage.quiet) {
     const Vec2 at = one.arrow.curve.at(one.arrow.head);
-    if (has_lines)
-      draw_stage_line(stage, one.arrow.curve.points(0, one.arrow.end), {ink(ui.theme().line), 1});
+    const std::pair link(one.first->message.from, one.first->message.to);
+    const bool is_new = has_lines && std::find(tracks.begin(), tracks.end(), link) == tracks.end();
+    if (is_new) tracks.push_back(link);
+    if (is_new) draw_stage_line(stage, one.arrow.curve.points(0, one.arrow.end), {ink(ui.theme().line), 1});
     if (!stage.placer.is_free(box_around(at, {6, 6}))) continue;
     const bool is_lost = one.arrow.end < 1 && one.arrow.head == one.arrow.end;
     if (is_lost) cross(ui.list(), at, 3.5F, ink(ui.theme().bad, 0.7F), 1.5F);
@@ -371,6 +425,7 @@ void lay_out_messages(Stage& stage) {
       stage.decision->peer == message.from)
     lead.label += " (copy)";
   add_snapshot_state(stage, message, lead);
+  if (stage.arrived.arrows.empty() && stage.selection.message == 0) add_cargo(stage, message, lead);
   lead.brief = brief_label_of(message);
   lead.color = color_of_message(stage.ui.theme(), message);
   const bool is_whole = has_whole_arrows(stage);

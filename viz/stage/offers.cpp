@@ -46,7 +46,7 @@ void add_disk_offers(Stage& stage, const MemberView& member, bool is_opening) {
   const bool runs = member.process == Process::Running;
   if (is_opening && runs && is_free_play(stage)) {
     bar.has_snapshot = true;
-    bar.has_tear = stage.shows_disks;
+    bar.has_tear = shows_disks(stage);
   }
   if (bar.has_snapshot)
     stage.offers.push_back({"offer.snapshot", "Snapshot", about(Kind::Snapshot, member.id),

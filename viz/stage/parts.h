@@ -23,6 +23,7 @@ struct Plate {
   float min_radius = 0;   // smaller servers get a smaller plate
   float heading = 0;      // height of the indexes above the cells; 0: the first index is before them
   float disk = 0;         // height of the disk below the cells; 0: none
+  float notes = 0;        // height of the place for its tally and notes; 0: they look for one
 };
 
 // The homes of one server's state. Those that are not shown are empty.
@@ -36,7 +37,8 @@ struct StatePlaces {
   raft::Index last;
   Rect snapshot;  // in the ring
   Rect disk;
-  Rect lost;  // in the ring: around the lost entries, each in the column of its index
+  Rect notes;  // in a ring that has its logs beside it
+  Rect lost;   // in the ring: around the lost entries, each in the column of its index
 };
 
 // The way from one server to another, or from the clients.
@@ -85,6 +87,7 @@ struct StageKept {
   std::vector<std::size_t> seat;  // of each server
   bool rows = false;
   bool has_disks = false;
+  std::size_t plates = 0;    // the kind of `plate`: full, brief, or with notes
   std::uint64_t glides = 0;  // how often the servers have moved
   std::vector<Vec2> from;    // where they were before; empty: they do not glide
   float from_radius = 0;
@@ -98,6 +101,7 @@ struct StageKept {
   std::vector<Route> routes;  // by sender and receiver; the clients are the last sender
   LabelMemory last_places;
   OfferBar bar;
+  double pointer_rests_s = 0;
 };
 
 // A text that has requested a place.
@@ -125,6 +129,8 @@ struct FeaturedMessage {
   const char* brief = "";
   Rgb color = 0;
   bool is_snapshot = false;  // its label is a snapshot's block
+  Passing<const EntryView*>
+      cargo{};  // the first entries that it carries, which then take the place of its label
   LabelPlacer::Handle handle = 0;
 };
 
@@ -192,7 +198,7 @@ struct Stage {
   const Frame& frame;
   Selection& selection;
   Ui& ui;
-  Rect area;  // the whole panel, and where members may be without zoom and panning
+  Rect area;  // where members may be without zoom and panning
   const StageOptions& options;
   StageKept& kept;
   std::vector<Vec2>& at = kept.at;         // of frame.members
@@ -200,6 +206,9 @@ struct Stage {
   LabelPlacer placer{area, &kept.last_places};
   const DecisionMark* decision = nullptr;  // null while time runs
   bool rows = false;
+  // With enough room, a panel has two stages: the ring without cells, and beside it the rows with only the logs.
+  enum class Half : std::uint8_t { Whole, Ring, Logs } half = Half::Whole;
+  Rect panel = area;  // of both halves
   bool shows_disks = false;
   float plain_radius = 0;
   float radius = 0;  // with zoom
@@ -230,6 +239,8 @@ struct Stage {
   Passing<StageOffer> offers{};
   std::optional<LabelPlacer::Handle> promise{};
 
+  // Unless a text refers to their indexes and terms, the ring's cells leave out what the server's words say.
+  bool has_brief_cells() const { return !selection.guide.is_answer() && !selection.guide.is_lesson(); }
   float scale() const { return small / type::kBody; }
   // Converts a position in the area to one on the screen, and back.
   Vec2 seen(Vec2 place) const {
@@ -285,6 +296,12 @@ void keep_inside(Vec2& place, const Rect& area, float radius);
 // rows.cpp
 void arrange_rows(Stage& stage);
 void draw_rows(const Stage& stage);
+
+// logs_beside.cpp. The right half of the panel; empty if there is no room or no need for one.
+Rect area_of_logs(const Frame&, const Selection&, const Rect& panel, const StageOptions&);
+Stage lay_out_logs_beside(const Stage& ring);  // REQUIRES: ring.half is Ring.
+void draw_logs_beside(const Stage& logs);
+void click_on_logs_beside(const Stage& logs);
 
 // plates.cpp
 void arrange_plates(Stage& stage);
@@ -345,9 +362,10 @@ Vec2 message_at(const Stage& stage, const MessageView& message);  // one of the 
 // clients.cpp
 void lay_out_requests(Stage& stage);
 void draw_requests(const Stage& stage, const Hovered& hovered);
+void draw_travelling_request(const Stage& stage);
 // The right part of `client` holds these. A small stage has only Read, because the box itself writes.
 int count_client_buttons(const Stage& stage);
-inline constexpr float kClientButton = 46;  // px of width, with its gap
+inline constexpr float kClientButton = 48;  // px of width, with its gap
 Item client_item(const Stage& stage, CommandSink& commands);
 bool shows_client(const Stage& stage);
 void draw_client(const Stage& stage, const Item& item);
@@ -406,6 +424,7 @@ void draw_labels(const Stage& stage);
 
 // members.cpp, badges.cpp
 void draw_members(const Stage& stage, const Hovered& hovered);
+ServerShape shape_of(const MemberView& member, Standing standing);
 const char* role_word(raft::Role role);
 const char* role_word(const MemberView& member, Standing standing);
 void draw_badges(const Stage& stage);                  // for disks and clocks with faults
@@ -433,7 +452,8 @@ struct StageInput {
   Hovered hovered;
 };
 // Handles the keyboard, the screen reader and the pointer.
-StageInput take_input(Stage& stage, CommandSink& commands);
+// `logs`: the other half of the panel, or null.
+StageInput take_input(Stage& stage, const Stage* logs, CommandSink& commands);
 // The gesture in progress, or the tooltip of the thing under the pointer.
 void draw_input(const Stage& stage, const StageInput& input);
 // Distance from its middle at which a thing of `radius` px can be hit. Fingers need more than a mouse.

@@ -172,6 +172,7 @@ void choose_indexes(const Stage& stage, const MemberView& member, StatePlaces& s
 // Empty unless the plate is too low for a line of indexes.
 Words index_before_cell(const Stage& stage, const StatePlaces& state) {
   if (stage.kept.plate.heading > 0 || state.first > state.last) return {};
+  if (stage.has_brief_cells() && state.first.value() == 1) return {};
   return "#" + digits(state.first.value());
 }
 
@@ -262,7 +263,10 @@ void draw_strip(const Stage& stage, std::size_t i) {
   for (raft::Index index = state.first; index <= std::min(state.last, member.status.last_index); ++index) {
     const Rect cell = stage.cell_of(i, index);
     if (const EntryView* entry = entry_at(member, index); entry != nullptr && !entry->term.is_zero()) {
-      draw_log_cell(stage.frame, stage.selection, ui, member, *entry, cell, stage.small);
+      const bool is_brief = stage.has_brief_cells() && entry->kind != EntryView::Kind::Initial &&
+                            entry->term == member.status.hard_state.term;
+      draw_log_cell(stage.frame, stage.selection, ui, member, is_brief ? without_term(*entry) : *entry,
+                    cell, stage.small);
       ui.region("log." + digits(member.id.value()) + "." + digits(index.value()), cell);
     } else if (index == member.status.last_index && !member.status.last_term.is_zero()) {
       // The frame has another part of the logs.
@@ -346,15 +350,20 @@ void arrange_plates(Stage& stage) {
   for (std::size_t i = 0; plate.size.y > 0 && i < stage.at.size(); ++i) {
     StatePlaces& state = stage.states[i];
     Rect rest = state.whole = plate_of({stage.at[i], state.side}, stage.radius, plate.size);
-    const float height = plate.heading + plate.cell.y + plate.disk;
+    const float height = plate.heading + plate.cell.y + plate.disk + plate.notes;
     const Rect log = state.side == Side::Above ? rest.cut_top(height) : rest.cut_bottom(height);
     state.words = rest;
+    if (stage.half == Stage::Half::Ring) {
+      state.notes = log;
+      stage.placer.reserve(state.words);
+      continue;
+    }
     if (plate.disk > 0) state.disk = {log.x, log.bottom() - plate.disk + 3, log.w, plate.disk - 4};
     if (plate.cells > 0 && stage.frame.members[i].known.last_index)
       arrange_strip(stage, stage.frame.members[i], log.inset(plate.disk > 0 ? 3 : 0, 0), state);
     stage.placer.reserve(shown_losses(stage, stage.frame.members[i]).empty() ? state.whole : log);
   }
-  for (std::size_t i = 0; plate.size.y > 0 && i < stage.at.size(); ++i) {
+  for (std::size_t i = 0; plate.size.y > 0 && stage.half != Stage::Half::Ring && i < stage.at.size(); ++i) {
     if (shown_losses(stage, stage.frame.members[i]).empty()) continue;
     arrange_losses(stage, i);
     stage.placer.reserve(stage.states[i].lost);

@@ -42,7 +42,9 @@ float measure_rows(const Stage& stage, const Rect& rest, LogMatrix& matrix) {
   const auto count = static_cast<float>(std::max<std::size_t>(1, stage.at.size()));
   matrix.header = 22 * scale;
   matrix.pitch = std::floor(std::clamp((rest.h - matrix.header) / count, 4.0F, kMaxPitch * scale));
-  const float above = rest.w >= kWideRows || matrix.pitch < 2 * kWordsLine + 2 ? 0.0F : kWordsLine;
+  const bool is_half = stage.half == Stage::Half::Logs;
+  const float above =
+      is_half || rest.w >= kWideRows || matrix.pitch < 2 * kWordsLine + 2 ? 0.0F : kWordsLine;
   const bool has_disks = stage.shows_disks && stage.foot_disk.empty();
   matrix.disk =
       has_disks ? std::floor(std::clamp((matrix.pitch - above) * 0.32F, kMinDisk, 40 * scale)) : 0;
@@ -53,7 +55,10 @@ float measure_rows(const Stage& stage, const Rect& rest, LogMatrix& matrix) {
                                        (under > 0   ? (free - under) / 8
                                         : has_disks ? free / 6
                                                     : 0),
-                                   (above > 0 ? kTwoLineRow + 8 : kMaxRowHeight) * scale));
+                                   (above > 0 ? kTwoLineRow + 8
+                                    : is_half ? kTwoLineRow + 16
+                                              : kMaxRowHeight) *
+                                       scale));
   if (under > 0)
     matrix.row = std::max(matrix.row, std::floor(std::min(kTwoLineRow * scale, free - 25 * scale)));
   matrix.below = free - matrix.row;
@@ -84,13 +89,14 @@ void arrange_rows(Stage& stage) {
   const Frame& frame = stage.frame;
   const float scale = stage.scale();
   Rect rest = stage.area;
-  const bool is_wide = rest.w >= kWideRows;
+  const bool is_half = stage.half == Stage::Half::Logs;
+  const bool is_wide = rest.w >= kWideRows && !is_half;
   const float buttons = std::max({stage.client.bottom(), stage.remove_server.bottom(),
-                                  stage.disks_button.bottom(), is_wide ? 0 : stage.switcher.bottom()});
-  rest.cut_top(std::max({buttons - rest.y, stage.switcher.bottom() - rest.y - 16, 8.0F}));
+                                  stage.disks_button.bottom(), stage.switcher.bottom()});
+  rest.cut_top(is_half ? kTouchTarget : std::max(buttons - rest.y, 8.0F));
   rest.cut_bottom(ImGui::GetStyle().ScrollbarSize + 2);
 
-  const float lowest_with_disk = 2 * kMinDisk + 4 + (is_wide ? 0 : kWordsLine);
+  const float lowest_with_disk = 2 * kMinDisk + 4 + (is_wide || is_half ? 0 : kWordsLine);
   if (stage.shows_disks &&
       rest.h - 22 * scale < lowest_with_disk * static_cast<float>(frame.members.size())) {
     arrange_foot_disk(stage);
@@ -99,17 +105,22 @@ void arrange_rows(Stage& stage) {
 
   LogMatrix& matrix = stage.matrix;
   matrix.scale = scale;
-  matrix.lane = is_wide ? std::min(rest.w * 0.165F, 170 * scale) : rest.w * 0.11F;
+  matrix.lane = is_half ? 12 : is_wide ? std::min(rest.w * 0.165F, 170 * scale) : rest.w * 0.11F;
   const float above = measure_rows(stage, rest, matrix);
-  stage.plain_radius = std::floor(std::clamp(std::min(matrix.pitch * 0.34F, (matrix.row + above) * 0.6F),
-                                             6.0F, is_wide ? 32 * scale : 17));
+  stage.plain_radius =
+      std::floor(std::clamp(std::min(matrix.pitch * 0.34F, (matrix.row + above) * 0.6F), 6.0F,
+                            is_wide   ? 32 * scale
+                            : is_half ? 19 * scale
+                                      : 17));
   const float words = is_wide ? (matrix.pitch < 2 * kWordsLine * scale ? 190.0F : 8.2F * stage.font) : 0;
   const float server = std::max(2 * outer_radius(stage.plain_radius), 24.0F);
   matrix.names = matrix.lane + server + words + 10;
   matrix.margin = matrix.names - 46 * scale;
-  matrix.values = frame.cluster == nullptr ? 0 : is_wide ? std::min(rest.w * 0.14F, 132 * scale) : 64;
+  matrix.values = frame.cluster == nullptr || is_half ? 0
+                  : is_wide                           ? std::min(rest.w * 0.14F, 132 * scale)
+                                                      : 64;
   measure_columns(frame, stage.selection, stage.decision,
-                  {rest.x, rest.y, rest.w - (is_wide ? 8.0F : 0.0F), rest.h}, matrix);
+                  {rest.x, rest.y, rest.w - (is_wide || is_half ? 8.0F : 0.0F), rest.h}, matrix);
   matrix.heading = matrix.top - above - matrix.header / 2;
   scroll_rows(stage);
   const float heading_top = matrix.heading - stage.small / 2;
@@ -121,7 +132,7 @@ void arrange_rows(Stage& stage) {
   for (std::size_t i = 0; i < frame.members.size(); ++i) {
     const Rect row = matrix.row_of(i);
     stage.at[i] = {rest.x + matrix.lane + server / 2, row.center().y - above / 2};
-    if (gesture.kind == Gesture::Kind::MoveMember && gesture.member == frame.members[i].id)
+    if (!is_half && gesture.kind == Gesture::Kind::MoveMember && gesture.member == frame.members[i].id)
       stage.at[i].y = ImGui::GetIO().MousePos.y + gesture.grip.y;
     StatePlaces& state = stage.states[i];
     const float height = std::min(matrix.pitch - 4, 2.7F * stage.font);
@@ -129,7 +140,8 @@ void arrange_rows(Stage& stage) {
         is_wide ? Rect{rest.x + matrix.lane + server + 8, row.center().y - height / 2, words - 4, height}
                 : Rect{row.x, row.y - above, std::min(190.0F, rest.right() - row.x - 4),
                        std::max(0.0F, above - 4)};
-    if (knows_values(frame, frame.members[i])) state.values = matrix.values_in(row);
+    if (is_half) state.words = {};
+    if (matrix.values > 0 && knows_values(frame, frame.members[i])) state.values = matrix.values_in(row);
     if (matrix.disk > 0) {
       const float x = is_wide ? state.words.x - 4 : row.x - 22;
       state.disk = {x, row.bottom() + 1, rest.right() - x - (is_wide ? 12.0F : 2.0F), matrix.disk - 2};

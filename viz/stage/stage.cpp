@@ -2,6 +2,8 @@
 
 #include "viz/stage/stage.h"
 
+#include <optional>
+
 #include "viz/stage/parts.h"
 
 namespace raftarium::viz {
@@ -46,6 +48,8 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   if (selection.stage.wanted || !(selection.stage.nudge == Vec2{}))
     turn_stage_view(lay_out_stage(frame, selection, ui, area, options));
   Stage stage = lay_out_stage(frame, selection, ui, area, options);
+  const std::optional<Stage> logs =
+      stage.half == Stage::Half::Ring ? std::optional(lay_out_logs_beside(stage)) : std::nullopt;
 
   fill(ui.list(), area, ink(ui.theme().ground));
   draw_regions(stage);  // under the buttons, which are drawn with their input
@@ -54,7 +58,10 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_switcher(stage);
   draw_disks_button(stage);
   if (frame.read_only) ui.region("stage", area);
-  const StageInput input = frame.read_only ? StageInput() : take_input(stage, commands);
+  const StageInput input =
+      frame.read_only ? StageInput() : take_input(stage, logs ? &*logs : nullptr, commands);
+  if (logs) draw_logs_beside(*logs);
+  ImGui::PushClipRect(im(stage.area.min()), im(stage.area.max()), true);
   draw_sites(stage, input.hovered);
   draw_links(stage, input.hovered);
   draw_walls(stage, input.hovered);
@@ -68,9 +75,11 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_callouts(stage);
   draw_labels(stage);
   draw_client(stage, input.client);
+  draw_travelling_request(stage);
   draw_promise(stage);
   draw_offers(stage);
   mark_stage_lists(stage, input.lists);
+  ImGui::PopClipRect();
   draw_input(stage, input);
   ImGui::PopClipRect();
 }

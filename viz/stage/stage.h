@@ -6,6 +6,7 @@
 //   arrangement.cpp, rows.cpp, *_layout   where the servers stand: in a ring, in rows, or at sites
 //   members.cpp, plates.cpp               a server, and its words and log beside it
 //   logs*.cpp, cells.cpp, pointers.cpp    the aligned logs, for the rows and the Logs tab
+//   logs_beside.cpp                       the aligned logs beside the ring
 //   disks.cpp                             what is on each disk, below the log
 //   links.cpp, messages.cpp, regions.cpp  the network: paths, what travels on them, and walls
 //   callouts.cpp, caption.cpp             what a step turns on, and the sentence at the foot
@@ -26,6 +27,7 @@ struct StageOptions {
   bool gives_hints = true;                  // to new users
   bool shows_logs = true;                   // in the ring; false if a panel shows them
   const DecisionMark* differing = nullptr;  // in a comparison: where this run has parted from the other
+  bool aligns_logs = true;                  // beside the ring, if there is room
 };
 // The stage fits any rectangle. To draw several, give each a Selection and a Ui::Scope of its own.
 void draw_stage(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area, const StageOptions& = {});

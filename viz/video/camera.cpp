@@ -14,6 +14,16 @@ Camera::Camera(const Fonts& fonts, lab::Scenario scenario, CaptureOptions captur
   ImGui::GetIO().IniFilename = nullptr;
   ImGui::GetIO().ConfigFlags |= ImGuiConfigFlags_NoMouse;
   apply_style(theme());
+  renderer_.plan(capture_);
+}
+
+base::Status Camera::check_pace() const {
+  if (capture_.pace && capture_.pace->back().time_us < capture_.to_us) {
+    return base::Error{"at the speed auto, the video would have more than " +
+                       std::to_string(kMostPictures) +
+                       " frames: choose a shorter time range or a fixed speed"};
+  }
+  return {};
 }
 
 const Pixels& Camera::shoot(int picture) {
@@ -32,11 +42,7 @@ std::string Camera::svg(int picture) {
 ImDrawData& Camera::draw(int picture, bool exact) {
   constexpr int kToSettle = 2;  // pictures that lists need to find their size and their end
   constexpr double kLongAgoS = 60;
-  if (capture_.answer) {
-    renderer_.set_shot(capture_, static_cast<std::size_t>(picture));
-  } else {
-    static_cast<void>(renderer_.set(capture_, capture_.time_of(picture)));  // check_view() reports it
-  }
+  renderer_.set_picture(capture_, picture);
   if (picture != next_ || exact) {
     for (int i = 0; i < kToSettle; ++i) render_(draw_once(kLongAgoS, exact), theme().ground, nullptr);
   }

@@ -33,10 +33,12 @@ const CaptureTarget* capture_target_named(std::string_view name) {
 }
 
 int CaptureOptions::pictures() const {
+  if (pace) return static_cast<int>(pace->size());
   return answer ? static_cast<int>(answer->shots.size()) : static_cast<int>(frames_between(*this)) + 1;
 }
 
 std::int64_t CaptureOptions::time_of(int picture) const {
+  if (pace) return pace->at(static_cast<std::size_t>(picture)).time_us;
   return std::min<std::int64_t>(to_us, from_us + std::llround(picture * speed * 1e6 / rate));
 }
 
@@ -66,7 +68,7 @@ base::Status check(const CaptureOptions& capture) {
     return base::Error{std::string(range.name) + ": expected " + shortest(range.least) + " to " +
                        shortest(range.most) + ", got " + shortest(range.value)};
   }
-  if (frames_between(capture) < kMostPictures) return {};
+  if (capture.is_auto || frames_between(capture) < kMostPictures) return {};
   return base::Error{"the video would have " + shortest(frames_between(capture) + 1) +
                      " frames, but at most " + shortest(kMostPictures) +
                      " are possible: choose a shorter time range or a higher speed"};

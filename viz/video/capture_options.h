@@ -6,9 +6,11 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/result.h"
 #include "viz/actions/tabs.h"
+#include "viz/frame/frame.h"
 
 namespace raftarium::viz {
 
@@ -44,8 +46,8 @@ struct AnswerVideo;
 
 struct CaptureOptions {
   std::string target = "stage";
-  std::string view;  // the selection, as in a link (link_view.h)
-  int width = 800;   // px of the interface
+  std::string view{};  // the selection, as in a link (link_view.h)
+  int width = 800;     // px of the interface
   int height = 450;
   int scale = 1;  // pixels of the file for each of them
   // Equal for a still picture.
@@ -55,6 +57,13 @@ struct CaptureOptions {
   int rate = 20;       // pictures per real second
   bool captions = false;
   bool dark = true;
+  bool is_auto = false;  // the screen's automatic speed takes the place of `speed`
+  struct Paced {
+    std::int64_t time_us;
+    PlayClock clock;
+  };
+  std::shared_ptr<const std::vector<Paced>>
+      pace{};                                   // of each picture, once CaptureRenderer::plan() has set it
   std::shared_ptr<const AnswerVideo> answer{};  // if set, it replaces the target, the view and the times
 
   // REQUIRES for the following: check() has succeeded.

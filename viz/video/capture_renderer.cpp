@@ -1,10 +1,12 @@
 #include "viz/video/capture_renderer.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "classroom/former.h"
 #include "viz/actions/link_view.h"
+#include "viz/actions/playback.h"
 #include "viz/drawing/text.h"
 #include "viz/figure/parts.h"
 #include "viz/frame/find.h"
@@ -21,7 +23,8 @@ base::Status CaptureRenderer::follow_link(const std::string& view) {
   });
 }
 
-base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t time_us) {
+base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t time_us,
+                                  std::optional<PlayClock> clock) {
   capture_ = capture;
   if (!linked_) linked_ = follow_link(capture.view);
   const bool plays = capture.from_us < capture.to_us;
@@ -56,15 +59,41 @@ base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t ti
     looking.disks = selection_.may_show_disks();
     frame_ = build_frame(timeline_, looking, std::move(frame_));
   }
-  const PlayClock clock{static_cast<double>(time_us - capture.from_us) / 1e6 / capture.speed,
-                        capture.speed};
-  director_.direct(timeline_, looking.decision ? std::nullopt : std::optional(clock), frame_);
+  if (!clock)
+    clock = PlayClock{static_cast<double>(time_us - capture.from_us) / 1e6 / capture.speed, capture.speed};
+  director_.direct(timeline_, looking.decision ? std::nullopt : clock, frame_);
   if (target.tab == Tab::Rules) {
-    const auto hold_us = static_cast<std::int64_t>(plays ? capture.speed * RulesLooking::kHoldS * 1e6 : 0);
+    const auto hold_us = static_cast<std::int64_t>(plays ? clock->speed * RulesLooking::kHoldS * 1e6 : 0);
     add_lit_rules(timeline_, {true, selection_.member, selection_.message, hold_us}, lit, frame_);
   }
   if (side_by_side_) side_by_side_->follow(timeline_, frame_);
   return *linked_ ? looked : *linked_;
+}
+
+void CaptureRenderer::plan(CaptureOptions& capture) {
+  if (!capture.is_auto || capture.answer || capture.from_us >= capture.to_us) return;
+  constexpr double kLongestStepS = 0.25;  // that Playback takes
+  const int steps = static_cast<int>(std::ceil(1 / kLongestStepS / capture.rate));
+  Playback playback;
+  std::vector<CaptureOptions::Paced> pace{{capture.from_us, playback.clock().value_or(PlayClock())}};
+  while (pace.back().time_us < capture.to_us && std::ssize(pace) < kMostPictures) {
+    CaptureOptions::Paced now = pace.back();
+    for (int step = 0; step < steps; ++step) {
+      static_cast<void>(set(capture, now.time_us, now.clock));  // Camera::check_view() reports it
+      const std::int64_t forward_us =
+          playback.advance(1.0 / capture.rate / steps, &timeline_, capture.to_us, &director_);
+      now = {std::min(capture.to_us, now.time_us + forward_us), playback.clock().value_or(PlayClock())};
+    }
+    pace.push_back(now);
+  }
+  capture.pace = std::make_shared<const std::vector<CaptureOptions::Paced>>(std::move(pace));
+}
+
+void CaptureRenderer::set_picture(const CaptureOptions& capture, int picture) {
+  const auto number = static_cast<std::size_t>(picture);
+  if (capture.answer) return set_shot(capture, number);
+  static_cast<void>(set(capture, capture.time_of(picture),  // Camera::check_view() reports it
+                        capture.pace ? std::optional(capture.pace->at(number).clock) : std::nullopt));
 }
 
 void CaptureRenderer::set_shot(const CaptureOptions& capture, std::size_t shot) {

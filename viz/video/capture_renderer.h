@@ -22,7 +22,12 @@ class CaptureRenderer : private CommandSink {
 
   // Goes to this time. Returns what is wrong with the capture's view; the rest of it applies.
   // REQUIRES: check(capture) has succeeded.
-  base::Status set(const CaptureOptions& capture, std::int64_t time_us);
+  base::Status set(const CaptureOptions& capture, std::int64_t time_us,
+                   std::optional<PlayClock> clock = {});
+  // Plays a video at automatic speed once, and sets its pace. That ends early if it needs more than kMostPictures.
+  void plan(CaptureOptions& capture);
+  // Goes to a picture of a video, counted from 0.
+  void set_picture(const CaptureOptions& capture, int picture);
   // Goes to this frame of capture.answer.
   void set_shot(const CaptureOptions& capture, std::size_t shot);
   // REQUIRES: one of them was called. Call it between Ui::begin() and Ui::end().

@@ -22,7 +22,7 @@ import { keepsSessions, recall, remember, sessionIn } from './memory.mjs';
 
 const hasContent = (fragment) => /^#\w=/.test(fragment);
 const ofView = ['stage', 'tab', 'side', 'server', 'link', 'message', 'request', 'entry', 'with', 'compare', 'answer',
-  'rule', 'setting', 'q', 'course', 'disks'];
+  'rule', 'setting', 'q', 'course', 'disks', 'controls'];
 const ofAssignment = ['set', 'title', 'id', 'count'];
 
 export class Link {

@@ -58,6 +58,7 @@ EMSCRIPTEN_KEEPALIVE const char* capture_choices() {
   for (const viz::CaptureTarget& target : viz::kCaptureTargets)
     json.open('[').value(target.name).value(target.label).close(']');
   json.close(']').key("speed").open('[');
+  json.open('[').value(0).value(viz::speed_name(viz::kAutoSpeed)).close(']');
   for (const viz::Speed& speed : viz::kSpeeds)
     json.open('[').value(speed.factor).value(speed.name).close(']');
   return text_out(json.close(']').close('}').text());
@@ -85,7 +86,7 @@ EMSCRIPTEN_KEEPALIVE std::size_t capture_step_count() {
 }
 
 // Sets the fields of viz::CaptureOptions. text_in() has a line with the target, and the view.
-// `step`: of an answer, from 1; 0 for all.
+// `speed`: 0 for auto. `step`: of an answer, from 1; 0 for all.
 // REQUIRES: capture_open() has succeeded.
 EMSCRIPTEN_KEEPALIVE const char* capture_set(int width, int height, int scale, double from_us, double to_us,
                                              double speed, int rate, bool captions, bool dark,
@@ -98,16 +99,18 @@ EMSCRIPTEN_KEEPALIVE const char* capture_set(int width, int height, int scale, d
                               scale,
                               static_cast<std::int64_t>(from_us),
                               static_cast<std::int64_t>(to_us),
-                              speed,
+                              speed > 0 ? speed : viz::CaptureOptions().speed,
                               rate,
                               captions,
-                              dark};
+                              dark,
+                              speed == 0};
   if (const raftarium::base::Status valid = check(capture); !valid) return text_out(valid.error().message);
   if (studio().steps)
     viz::capture_steps(*studio().steps, step > 0 ? std::optional(step - 1) : std::nullopt, moves, capture);
   studio().gif.reset();
   studio().camera.emplace(studio().fonts, studio().scenario, capture, render);
-  return "";
+  const raftarium::base::Status paced = studio().camera->check_pace();
+  return paced ? "" : text_out(paced.error().message);
 }
 
 // REQUIRES for the following: capture_set() has succeeded.

@@ -76,7 +76,6 @@ TEST_SUITE("focus") {
     PickedEvents picked;
     EXPECT(picked.take(FocusOf::Election, 200, 3, 4) == FocusOf::Election);
     EXPECT(picked.take(FocusOf::Election, 400, 3, 5) == FocusOf::Election);
-    EXPECT(picked.focus().why.starts_with("Nobody has won term 4."));
     EXPECT(picked.take(FocusOf::Election, 600, 3, 6) == FocusOf::Campaigns);
     const std::uint64_t serial = picked.focus().serial;
     picked.take(FocusOf::Election, 800, 3, 7);
@@ -91,19 +90,18 @@ TEST_SUITE("focus") {
     EXPECT(picked.focus().first_term == raft::Term(4));
   }
 
-  TEST_CASE("two turning points of one instant share a caption, and the graver one leads") {
-    for (const bool is_graver_first : {false, true}) {
-      PickedEvents picked;
-      picked.take(is_graver_first ? FocusOf::Overwrite : FocusOf::StepDown, 100, 1);
-      EXPECT(picked.take(is_graver_first ? FocusOf::StepDown : FocusOf::Overwrite, 100, 1) ==
-             FocusOf::Overwrite);
-      EXPECT(picked.focus().also == (is_graver_first ? "event 2" : "event 1"));
-    }
+  TEST_CASE("an election that cannot be won does not interrupt one that can") {
+    PickedEvents picked;
+    picked.take(FocusOf::Election, 200, 3, 2);
+    Focus futile{FocusOf::Election, 0, 9, 210'000, raft::NodeId(1)};
+    futile.is_futile = true;
+    picked.add(futile);
+    EXPECT(picked.focus().server == raft::NodeId(3));
   }
 
   TEST_CASE("a commit is shown at the reply that makes the majority") {
     WatchedRun run(R"(, {"at": "200ms", "do": "put", "through": "S1", "key": "x", "value": "1"})");
-    run.play_until("S1 commits x=1 at index 1. 3 of 5 voters have confirmed it");
+    run.play_until("S1 commits x=1 at index 1. 3 of 5 copies were enough");
     const std::int64_t time_us = run.draw().time_us;
     for (int frame = 0; frame < 25; ++frame) EXPECT(run.draw().time_us == time_us);
     EXPECT(run.draw().focus->decision->tally.yes.count() == 3);
@@ -114,19 +112,10 @@ TEST_SUITE("focus") {
         {"at": "210ms", "do": "put", "through": "S1", "key": "x", "value": "1"},
         {"at": "220ms", "do": "timeout", "node": "S2"},
         {"at": "300ms", "do": "put", "through": "S2", "key": "x", "value": "2"}, {"at": "400ms", "do": "heal_all"})");
-    run.play_until("S2 wins term 2. S1 has not heard of it");
+    run.play_until("a majority. S1 has not heard of it");
     run.play_until("S1 steps down");
-    run.play_until("x=1 at index 1 is overwritten on S1.");
+    run.play_until("S1's log is overwritten from index 1 on.");
     for (int frame = 0; frame < 30 * 5; ++frame) REQUIRE(run.draw().members[0].past.is_fresh);
-  }
-
-  TEST_CASE("an entry that is overwritten by the same write is told apart by its term") {
-    WatchedRun run(R"(, {"at": "200ms", "do": "isolate", "node": "S1"},
-        {"at": "210ms", "do": "put", "through": "S1", "key": "x", "value": "1"},
-        {"at": "220ms", "do": "timeout", "node": "S2"},
-        {"at": "300ms", "do": "put", "through": "S2", "key": "x", "value": "1"}, {"at": "400ms", "do": "heal_all"})");
-    run.play_until("is overwritten on S1");
-    EXPECT(run.captions.back().starts_with("x=1 at index 1 is overwritten on S1, by x=1 of term 2."));
   }
 
   TEST_CASE("the summary of a load is still true when the load has ended") {
@@ -146,9 +135,9 @@ TEST_SUITE("focus") {
 
   TEST_CASE("at a fixed speed, a turning point stays until it can have been read, and says when it was") {
     WatchedRun run(R"(, {"at": "100ms", "do": "put", "through": "S1", "key": "x", "value": "1"})", 9);
-    run.play_until("S1 wins term 1.");
+    run.play_until("S1 wins term 1 ");
     for (int frame = 0; frame < 30 * 2; ++frame) run.draw();
-    EXPECT(run.captions.back().starts_with("S1 wins term 1."));
+    EXPECT(run.captions.back().starts_with("S1 wins term 1 "));
     EXPECT(kept(caption_for(run.draw(), nullptr, true).when).ends_with(" s ago"));
     run.play_until("S1 commits x=1");
   }

@@ -379,7 +379,7 @@ TEST_SUITE("overlap") {
     Proofreader visitor;
     visitor.app().welcome();
     visitor.check("the welcome page");
-    for (const char* button : {"card.leave", "card.try.0", "card.try.2", "card.try.1"}) {
+    for (const char* button : {"card.leave", "client", "try.split", "try.crash"}) {
       visitor.click(button);
       visitor.play_until(visitor.frame().time_us + 700'000);
       visitor.move({-FLT_MAX, -FLT_MAX});

@@ -35,7 +35,10 @@ std::string sentence_in(const Rect* area, const std::vector<NotedText>& texts) {
 class Visit : public Viewer {
  public:
   explicit Visit(std::uint64_t seed)
-      : Viewer(kVisitFrameS), dice_(seed), screen_(seed % 4 == 3 ? Vec2{390, 664} : Vec2{1280, 800}) {
+      : Viewer(kVisitFrameS),
+        dice_(seed),
+        screen_(seed % 4 == 3 ? Vec2{390, 664} : Vec2{1280, 800}, {},
+                seed % 8 < 6 ? Screen::Controls::AsStored : Screen::Controls::All) {
     screen_.app().set_reduced_motion(seed % 5 == 4);
     if (seed % 2 == 0) {
       REQUIRE(screen_.app().open("new_cluster").ok());
@@ -186,6 +189,7 @@ class Visit : public Viewer {
       const std::vector<NotedText> texts = screen_.written();
       const Regions& regions = screen_.app().regions();
       see(screen_.frame(), regions, sentence_in(regions.find("caption.what"), texts),
+          sentence_in(regions.find("caption.why"), texts),
           sentence_in(regions.find("panel.caption"), texts), is_automatic());
     }
   }
@@ -227,26 +231,29 @@ std::string faults_as_figure(Screen& screen, bool is_reduced) {
     if (state.at("playing") == false) break;
     const auto field = [&](const char* name) { return state.value(name, "") + " "; };
     viewer.pass(figure.frame().time_us);
-    viewer.see(figure.frame(), figure.ui().regions(), field("what"),
+    viewer.see(figure.frame(), figure.ui().regions(), field("what"), field("why"),
                field("what") + field("why") + field("when"), true);
   }
   EXPECT(viewer.now_s() > 5);
   return viewer.faults();
 }
 
-std::string faults_as_video(Screen& screen) {
+std::string faults_as_video(Screen& screen, bool is_auto) {
   const lab::Timeline& timeline = screen.app().workbench().timeline();
   CaptureOptions capture;
   capture.captions = true;
   capture.to_us = std::min<std::int64_t>(timeline.now_us(), std::llround(kReplayS * capture.speed * 1e6));
   CaptureRenderer renderer(timeline.recording(false));
+  capture.is_auto = is_auto;
+  renderer.plan(capture);
   Ui ui(load_fonts());
   const Rect whole{0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
   ReplayViewer viewer(timeline.journal(), 1.0 / capture.rate, "capture.");
-  for (int picture = 0; picture + 1 < capture.pictures(); ++picture) {  // the last one stands still
+  for (int picture = 0; picture + 1 < capture.pictures() && viewer.now_s() < kReplayS;
+       ++picture) {  // the last one stands still
     const std::vector<NotedText> texts = screen.written([&] {
       picture_memory::begin();
-      REQUIRE(renderer.set(capture, capture.time_of(picture)).ok());
+      renderer.set_picture(capture, picture);
       ui.begin(dark_theme(), whole.w < 600, false, 1.0 / capture.rate);
       ui.set_live(true);
       begin_whole_window();
@@ -257,7 +264,8 @@ std::string faults_as_video(Screen& screen) {
     viewer.pass(renderer.frame().time_us);
     viewer.see(renderer.frame(), ui.regions(),
                sentence_in(ui.regions().find("capture.caption.what"), texts),
-               sentence_in(ui.regions().find("capture.panel.caption"), texts), false);
+               sentence_in(ui.regions().find("capture.caption.why"), texts),
+               sentence_in(ui.regions().find("capture.panel.caption"), texts), is_auto);
   }
   EXPECT(viewer.now_s() > 1);
   return viewer.faults();
@@ -275,8 +283,8 @@ TEST_SUITE("random visits") {
       visit.go_on_for(kVisitS);
       EXPECT_MESSAGE(visit.faults().empty(), "RAFTARIUM_VISITS=", seed, visit.faults());
       const bool is_figure = seed / 4 % 2 == 0;
-      const std::string faults =
-          is_figure ? faults_as_figure(visit.screen(), seed % 5 == 4) : faults_as_video(visit.screen());
+      const std::string faults = is_figure ? faults_as_figure(visit.screen(), seed % 5 == 4)
+                                           : faults_as_video(visit.screen(), seed % 2 == 0);
       EXPECT_MESSAGE(faults.empty(), "RAFTARIUM_VISITS=", seed,
                      std::string(is_figure ? ", as a figure" : ", as a video"), faults);
     }

@@ -25,12 +25,13 @@ void accept_textures() {
 
 }  // namespace
 
-Screen::Screen(Vec2 size, Host host) : context_(ImGui::CreateContext()) {
+Screen::Screen(Vec2 size, Host host, Controls controls) : context_(ImGui::CreateContext()) {
   ImGui::SetCurrentContext(context_);
   ImGuiIO& io = ImGui::GetIO();
   io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures | ImGuiBackendFlags_RendererHasVtxOffset;
   io.DisplaySize = {size.x, size.y};
   app_ = std::make_unique<App>(std::move(host));
+  if (controls == Controls::All) app_->workbench().selection().all_controls = true;
 }
 
 Screen::~Screen() {

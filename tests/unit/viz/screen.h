@@ -16,7 +16,9 @@ namespace raftarium::viz {
 
 class Screen {
  public:
-  explicit Screen(Vec2 size = {1280, 800}, Host host = {});
+  // Most tests need a control that free play hides at first.
+  enum class Controls : bool { AsStored, All };
+  explicit Screen(Vec2 size = {1280, 800}, Host host = {}, Controls controls = Controls::All);
   ~Screen();
   Screen(const Screen&) = delete;
   Screen& operator=(const Screen&) = delete;

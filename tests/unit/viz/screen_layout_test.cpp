@@ -302,7 +302,7 @@ TEST_SUITE("layout") {
     screen.click("card.leave");
     screen.app().seek(1'000'000);  // there is a leader to write to
     screen.draw(3);
-    EXPECT(blue_buttons(screen) == "card.try.0");
+    EXPECT(blue_buttons(screen) == "stage.write");
     open_paused(screen, "split_brain", 0);
     EXPECT(blue_buttons(screen) == "transport.play");
     screen.app().steer(cmd::ToMoment{Direction::Forward});

@@ -10,6 +10,7 @@
 
 #include "base/text.h"
 #include "viz/drawing/ui.h"
+#include "viz/frame/entry_words.h"
 #include "viz/frame/find.h"
 #include "viz/frame/marks/caption.h"
 #include "viz/frame/stored_log.h"
@@ -32,7 +33,7 @@ inline std::vector<std::uint64_t> numbers_matching(const std::string& text, std:
   return {};
 }
 
-// What a caption claims of the picture, unless it says how long ago that was.
+// What a caption claims of the picture.
 struct CaptionClaim {
   const char* words;
   bool (*holds)(const Frame&, const std::vector<std::uint64_t>&);
@@ -63,14 +64,14 @@ inline const std::vector<CaptionClaim> kCaptionClaims{
      [](const Frame& f, ClaimNumbers n) {
        return is_candidate(claimed_server(f, n)) && is_candidate(claimed_server(f, {n[1]}));
      }},
-    {"# of # voters have confirmed it",
+    {"# of # copies were enough",
      [](const Frame& f, ClaimNumbers n) {
-       const std::vector<raft::ProgressView>& peers =
-           claimed_server(f, {f.focus->server.value()}).status.progress;
+       const MemberView& leader = claimed_server(f, {f.focus->server.value()});
+       const std::vector<raft::ProgressView>& peers = leader.status.progress;
        const auto confirmed = std::count_if(peers.begin(), peers.end(), [&](const raft::ProgressView& one) {
          return !one.is_learner && one.match >= f.focus->index;
        });
-       return std::cmp_equal(confirmed, n[0]);
+       return 2 * n[0] > n[1] && (!is_leader(leader) || std::cmp_greater_equal(confirmed, n[0]));
      }},
     {"A client asks S# to ",
      [](const Frame& f, ClaimNumbers n) {
@@ -87,6 +88,10 @@ inline const std::vector<CaptionClaim> kCaptionClaims{
        return claimed_server(f, n).status.hard_state.commit.value() == n[1];
      }},
     {"S# restarts. It recovers term #", is_in_claimed_term},
+    {"S# restarts. It recovers term # and an empty log",
+     [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).status.last_index.is_zero(); }},
+    {"S# restarts. It recovers term # and a log through index #",
+     [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).status.last_index.value() == n[2]; }},
     {"S# restarts",
      [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).process == Process::Running; }},
     {"# waiting", [](const Frame& f, ClaimNumbers n) { return count_waiting(f) == n[0]; }},
@@ -116,13 +121,14 @@ class Viewer {
 
   // `caption`: the headline with its reason and its time.
   void see(const Frame& frame, const Regions& regions, const std::string& headline,
-           const std::string& caption, bool is_automatic) {
+           const std::string& reason, const std::string& caption, bool is_automatic) {
     frame_ = &frame;
     regions_ = &regions;
     is_automatic_ = is_automatic;
     now_s_ += frame_s_;
     check_servers();
-    check_truth(caption);
+    check_truth(headline + reason, caption);
+    check_sentence(headline, reason);
     check_order(headline, caption);
     check_turning_points(caption);
     check_buttons();
@@ -168,19 +174,51 @@ class Viewer {
   struct Awaited {
     std::string words;
     double until_s;
+    std::int64_t time_us;
   };
 
   bool shows(const std::string& region) const { return regions_->find(scope_ + region) != nullptr; }
 
-  void check_truth(const std::string& caption) {
-    if (caption.find(" ago") != std::string::npos) return;
-    for (const CaptionClaim& claim : kCaptionClaims) {
-      const std::vector<std::uint64_t> numbers = numbers_matching(caption, claim.words);
-      if (!numbers.empty() && !claim.holds(*frame_, numbers)) report("a caption is out of date", caption);
-    }
-    const std::vector<std::uint64_t> copies = numbers_matching(caption, "# of # voters have confirmed it");
-    if (!copies.empty() && copies[0] == copies[1] && frame_->clock && shows("stage.leading"))
-      report("a message is labelled as awaited after all have replied", caption);
+  // A fixed speed does not wait for a caption, which may then stay for its reading time, if it says how old it is.
+  void check_truth(const std::string& sentences, const std::string& caption) {
+    constexpr double kLongestReadingS = 4.2;
+    const bool holds =
+        std::all_of(kCaptionClaims.begin(), kCaptionClaims.end(), [&](const CaptionClaim& claim) {
+          const std::vector<std::uint64_t> numbers = numbers_matching(sentences, claim.words);
+          return numbers.empty() || claim.holds(*frame_, numbers);
+        });
+    if (holds || std::exchange(sentences_, sentences) != sentences) true_s_ = now_s_;
+    const bool may_lag =
+        caption.find(" ago") != std::string::npos && (!is_automatic_ || now_s_ - gesture_s_ < 4);
+    if (!holds && (!may_lag || now_s_ - true_s_ > kLongestReadingS))
+      report("a caption is out of date", caption);
+  }
+
+  // Only the cluster's state and summaries of repetition are not lines of the story, and may change their numbers.
+  void check_sentence(const std::string& headline, const std::string& reason) {
+    const Frame& frame = *frame_;
+    const auto says = [&](const char* words) { return headline.find(words) != std::string::npos; };
+    const bool is_same =
+        std::exchange(serial_, frame.focus->serial) == frame.focus->serial && headline == headline_;
+    const std::string before = std::exchange(reason_, reason);
+    if (frame.focus->kind == Focus::Kind::None || says("There is no leader") || says(" leads term ") ||
+        says(" keep") || says("Clients have sent") || says("Violated") || !frame.clock)
+      return;
+    // A narrow caption puts its age before the reason, and then has less room for it.
+    if (is_same && reason != before && !reason.starts_with('(') && !before.starts_with('('))
+      report("a reason changes afterwards", headline + before + "/ " + reason);
+    if (is_same) return;
+    // The story folds lines that differ only in their numbers.
+    const auto pattern_of = [](std::string text) {
+      text.resize(std::min(text.size(), text.find("…")));
+      std::erase_if(text, [](char c) { return (c >= '0' && c <= '9') || c == ' '; });
+      return text;
+    };
+    const std::string wanted = pattern_of(headline + (reason.starts_with('(') ? "" : reason));
+    if (std::none_of(frame.story.begin(), frame.story.end(), [&](const lab::StoryLine& line) {
+          return pattern_of(kept_without_padding(line.what + line.why)).starts_with(wanted);
+        }))
+      report("a caption is no line of the story", headline + reason);
   }
 
   void check_order(const std::string& headline, const std::string& whole) {
@@ -203,7 +241,7 @@ class Viewer {
   void await(const std::string& words) {
     constexpr double kDelayS = 1.2;
     if (!is_automatic_ || now_s_ - gesture_s_ < 2 * frame_s_) return;
-    awaited_.push_back({words, now_s_ + kDelayS});
+    awaited_.push_back({words, now_s_ + kDelayS, frame_->time_us});
   }
 
   // A summary or a violation may stand for a turning point.
@@ -216,9 +254,10 @@ class Viewer {
     const auto says = [&](const std::string& words) { return caption.find(words) != std::string::npos; };
     std::erase_if(awaited_, [&](const Awaited& one) {
       const bool is_told = says(one.words) || says("Leaders keep changing") || says("Violated");
-      if (!is_told && now_s_ > one.until_s)
-        report("a turning point has no caption", one.words + " / " + caption);
-      return is_told || now_s_ > one.until_s;
+      // Turning points of one instant are told one after another, while time stands still.
+      const bool is_late = !is_told && now_s_ > one.until_s && frame.time_us > one.time_us;
+      if (is_late) report("a turning point has no caption", one.words + " / " + caption);
+      return is_told || is_late;
     });
   }
 
@@ -354,6 +393,10 @@ class Viewer {
   double now_s_ = 0;
   double gesture_s_ = 0;
   std::string headline_;
+  std::string reason_;
+  std::uint64_t serial_ = 0;
+  std::string sentences_;  // that were found to be out of date last
+  double true_s_ = 0;      // when the caption was true last, or new
   double headline_s_ = 0;
   std::set<std::string> told_;
   std::vector<Seen> seen_;

@@ -110,7 +110,7 @@ class CalloutList {
         std::any_of(frame_.members.begin(), frame_.members.end(),
                     [this](const MemberView& one) { return followed_read(frame_, one) != nullptr; });
     if (follows_read) add_read();
-    if (is_leader(member_)) add_write();
+    if (is_leader(member_)) add_write(follows_read);
     if (!follows_read) add_read();
     add_sync();
     if (is_leader(member_)) add_leadership();
@@ -179,7 +179,8 @@ class CalloutList {
     if (asks) rows_.push_back({Kind::Asking, "term stays " + digits(status_.hard_state.term.value())});
   }
 
-  void add_write() {
+  // `follows_read`: the tally of a finished write would seem to be that of the read.
+  void add_write(bool follows_read) {
     if (status_.progress.empty()) return;
     const auto holds = [&](raft::Index index) {
       return [this, index](raft::NodeId id) {
@@ -196,12 +197,15 @@ class CalloutList {
       // The configuration may have changed since.
       const bool is_same_count = !counts_majorities(frame_) ||
                                  share_of(status_.conf_state, holds(status_.hard_state.commit)).decides();
-      if (is_same_count && last != nullptr && last->type == raft::EntryType::Normal &&
+      if (!follows_read && is_same_count && last != nullptr && last->type == raft::EntryType::Normal &&
           last->term == status_.hard_state.term && just_did(lab::Mark::Kind::Commit))
         add_count(Counted::Copies, "confirm " + name_of_entry(*last), holds(last->index));
       return;
     }
-    add_count(Counted::Copies, "confirm " + name_of_entry(*own), holds(own->index));
+    // The same write may be committed at an earlier index.
+    add_count(Counted::Copies,
+              "confirm " + (own->is_retry ? "entry " + digits(own->index.value()) : name_of_entry(*own)),
+              holds(own->index));
     // Counting never commits an entry of an earlier term (§5.4.2). A leader that has restarted may not know that
     // such an entry is committed already, and then there is nothing to warn of.
     const EntryView* oldest = entry_at(member_, status_.hard_state.commit + 1);
@@ -271,8 +275,10 @@ class CalloutList {
     const bool is_loaded = frame_.clock && focus != nullptr && focus->kind == Focus::Kind::Load;
     const auto read =
         std::find_if(frame_.requests.rbegin(), frame_.requests.rend(), [&](const RequestView& one) {
+          const bool is_replaced = frame_.requests.back().sent_us > one.done_us;
           return one.stale && one.node == member_.id && !is_loaded &&
-                 (is_recent(frame_, one.done_us) || (focus != nullptr && focus->request == one.id));
+                 ((is_recent(frame_, one.done_us) && !is_replaced) ||
+                  (focus != nullptr && focus->request == one.id));
         });
     if (read == frame_.requests.rend()) return false;
     const Words right =
@@ -330,8 +336,12 @@ class CalloutList {
     if (const auto& countdown = member_.step_down) {
       add_count(Counted::Heard, "still reply",
                 [&](raft::NodeId id) { return countdown->replying[static_cast<std::size_t>(id.value())]; });
-      const Words when =
-          (countdown->may_be_sooner ? "steps down within " : "steps down in ") + in_ms(countdown->left_us);
+      // A server that is blocked in a sync misses its ticks.
+      const bool is_blocked = frame_.cluster->of(member_.id).blocking_storage &&
+                              member_.sync_ends_us != 0 && has_slow_disk(member_);
+      const Words when = is_blocked ? Words("waits for the disk")
+                                    : (countdown->may_be_sooner ? "steps down within " : "steps down in ") +
+                                          in_ms(countdown->left_us);
       return rows_.push_back({Kind::CheckQuorum, "CheckQuorum: " + when, when, Tone::Warning});
     }
     if (!choice_.is_selected || choice_.basics) return;
@@ -348,13 +358,21 @@ class CalloutList {
     const Focus* focus = frame_.focus.get();
     if (focus != nullptr && focus->kind == Focus::Kind::StepDown && focus->server == member_.id &&
         focus->term == status_.hard_state.term && status_.soft_state.role == raft::Role::Follower &&
-        status_.conf_state.has_voter(member_.id))
+        status_.conf_state.has_voter(member_.id)) {
+      const auto replies = [&](raft::NodeId id) {
+        return id == member_.id || reaches(frame_, member_.id, id);
+      };
+      // The countdown's tally stays, unless it would now contradict the verdict.
+      if (!share_of(status_.conf_state, replies).decides())
+        add_count(Counted::Heard, "still reply", replies);
       rows_.push_back({Kind::CheckQuorum, kStepsDownAlone, "no majority", Tone::Warning});
+    }
   }
 
   void add_refusal() {
     const lab::VoteRejection* refusal = standing_refusal(frame_, member_);
-    if (refusal == nullptr) return;
+    // Beside an arrow that refuses this server, its own earlier refusal would seem to be the reason.
+    if (refusal == nullptr || status_.soft_state.role == raft::Role::PreCandidate) return;
     const Words asker = server_name(frame_, refusal->candidate);
     if (refusal->reason == raft::Refusal::LogBehind)
       return rows_.push_back(

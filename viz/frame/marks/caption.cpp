@@ -5,7 +5,6 @@
 #include "lab/telling/rules.h"
 #include "viz/drawing/sentences.h"
 #include "viz/drawing/text.h"
-#include "viz/frame/marks/disk_words.h"
 
 namespace raftarium::viz {
 namespace {
@@ -31,7 +30,7 @@ const DecisionMark* decision_to_mark(const Frame& frame) {
 
 Words time_ago(const Frame& frame, std::int64_t time_us) {
   const std::int64_t age_us = frame.time_us - time_us;
-  if (age_us <= 0) return {};
+  if (age_us < 1000) return {};
   return (frame.clock && age_us >= 1'000'000 ? text::seconds(age_us, 1) + " s" : text::duration(age_us)) +
          " ago";
 }
@@ -40,26 +39,20 @@ Caption caption_for(const Frame& frame, const DecisionMark* decision, bool runs)
   if (const ViolationView* violation = runs ? nullptr : violation_to_tell(frame, decision))
     return {Words("Violated: ") + violation->property, Words(first_sentence(violation->why)),
             Caption::Tone::Harm, time_ago(frame, violation->time_us)};
+  if (!runs && decision != nullptr && !decision->told.what.empty())
+    return {Words(decision->told.what), Words(decision->told.why), Caption::Tone::Normal,
+            time_ago(frame, decision->time_us), decision->told.citation};
   if (!runs && decision != nullptr && !decision->gist.what.empty()) {
     const DecisionMark::Sentence& gist = decision->gist;
-    Caption caption{Words(gist.what), Words(gist.rule ? gist.why : first_sentence(gist.why)),
-                    Caption::Tone::Normal, time_ago(frame, decision->time_us),
-                    gist.rule ? lab::cite(*gist.rule) : ""};
-    if (decision->mistake.empty()) tell_of_disk(frame, decision->server, decision->event, caption);
-    return caption;
+    return {Words(gist.what), Words(gist.rule ? gist.why : first_sentence(gist.why)), Caption::Tone::Normal,
+            time_ago(frame, decision->time_us), gist.rule ? lab::cite(*gist.rule) : ""};
   }
-  if (const Focus* focus = frame.focus.get()) {
-    Caption caption = caption_of(*focus, frame);
-    if (focus->also.empty()) tell_of_disk(frame, focus->server, focus->event, caption);
-    if (focus->kind == Focus::Kind::Request || focus->kind == Focus::Kind::State)
-      tell_of_sync(frame, caption);
-    return caption;
-  }
+  if (frame.focus != nullptr) return caption_of(*frame.focus, frame);
   // A task hides the focus, and leaves in the story what may be told.
   // A repeated line has the numbers of its first time.
   if (frame.story.empty()) return caption_of(Focus(), frame);
   const lab::StoryLine& line = frame.story.back();
-  return {Words(line.what), Words(first_sentence(line.why)),
+  return {Words(line.what), Words(first_sentences(line.why)),
           line.is_violation ? Caption::Tone::Harm : Caption::Tone::Normal,
           time_ago(frame, line.varies ? line.time_us : std::max(line.time_us, line.last_us)), line.rule};
 }

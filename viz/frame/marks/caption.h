@@ -24,7 +24,7 @@ const DecisionMark* decision_to_mark(const Frame& frame);
 // While time runs, or stands still as it ran, the caption is that of the frame's focus. Otherwise a violation comes
 // first, and then `decision`, which may be null.
 Caption caption_for(const Frame& frame, const DecisionMark* decision, bool runs);
-// "40 ms ago"; empty for the frame's own time.
+// "40 ms ago"; empty for less than a millisecond.
 Words time_ago(const Frame& frame, std::int64_t time_us);
 
 // focus_words.cpp. REQUIRES: the frame is that of a simulation, at the focus or later.
@@ -33,7 +33,5 @@ Caption caption_of(const Focus& focus, const Frame& frame);
 bool is_current(const Focus& focus, const Frame& frame);
 // Whether the caption of the focus is about this message. No other one gets a label.
 bool names_message(const Focus& focus, const Frame& frame, const MessageView& view);
-// Whether the follower runs, and lacks an entry that the leader has committed.
-bool lags_behind(const MemberView& follower, const MemberView& leader);
 
 }  // namespace raftarium::viz

@@ -128,17 +128,6 @@ void describe_restart(const ReplayedStep& step, DecisionMark& mark) {
     mark.side_effects.push_back({"It has repaired its log."});  // the story says how
 }
 
-// By the time that a rejection reaches the client, the picture may show a leader.
-void add_leader_since(const ReplayedStep& step, DecisionMark& mark) {
-  const sim::World& now = step.timeline.world();
-  if (!contains(now.members(), mark.server) || !now.member(mark.server).running()) return;
-  const raft::NodeId leader = now.member(mark.server).node().leader();
-  if (leader == raft::kNone) return;
-  mark.gist.why = leader == mark.server ? "The request arrived before it became the leader."
-                                        : base::text("The request arrived before it learned that ",
-                                                     now.name(leader), " leads.");
-}
-
 void describe_client(const ReplayedStep& step, const sim::Event& event, DecisionMark& mark) {
   const sim::Request& request = step.after.requests()[static_cast<std::size_t>(event.request - 1)];
   const std::string what = kept_without_padding(sim::describe(request));
@@ -153,20 +142,11 @@ void describe_client(const ReplayedStep& step, const sim::Event& event, Decision
   mark.request = request.id;
   describe_as_told(step, mark);
   if (mark.title.empty()) mark.title = "A client's request: " + what;
-  if (mark.is_rejected && event.refusal == raft::Refusal::NoLeader) add_leader_since(step, mark);
   if (!is_answered) return;
   mark.server = request.answered_by;
   mark.title = step.after.name(mark.server) + " replies: " + mark.title;
-  mark.gist.what = mark.title;
   if (const raft::Index index = request.effect_index(); entry_in(step.after, mark.server, index))
     mark.cells.push_back({mark.server, index, index});
-  const member::Member& server = step.after.member(mark.server);
-  if (request.kind == sim::Request::Kind::Put && !mark.cells.empty() && server.running() &&
-      server.status().soft_state.role != raft::Role::Leader)
-    mark.gist.why =
-        "It is not the leader now, but the client was waiting there, and it has applied the entry.";
-  if (const std::string missed = missed_write(step.after, request); !missed.empty())
-    mark.gist.why = base::text("That is stale: ", missed, " was acknowledged before this read began.");
 }
 
 // The request that a server has taken from a client in this step; 0: none of the recent ones.

@@ -6,6 +6,9 @@
 #include <tuple>
 
 #include "lab/telling/rulebook.h"
+#include "viz/drawing/sentences.h"
+#include "viz/frame/entry_words.h"
+#include "viz/frame/marks/focus.h"
 #include "viz/frame/marks/step.h"
 #include "viz/frame/step_weight.h"
 
@@ -49,6 +52,22 @@ ChosenStep choose_step(lab::Run run, const lab::Journal& journal, std::uint64_t 
   return chosen;
 }
 
+void add_story_line(const ReplayedStep& step, DecisionMark& mark) {
+  const std::span<const lab::StoryLine> story = step.timeline.story(SIZE_MAX);
+  auto line = std::partition_point(story.begin(), story.end(),
+                                   [&](const lab::StoryLine& one) { return one.event < mark.event; });
+  Focus::Kind gravest = Focus::Kind::None;
+  for (; line != story.end() && line->event == mark.event && line->time_us == mark.time_us; ++line) {
+    const bool is_its = line->node == mark.server || (line->request != 0 && line->request == mark.request);
+    if (line->topic == lab::Topic::Detail || line->is_violation || !is_its) continue;
+    const Focus::Kind kind = event_of(*line, step.after).kind;
+    if (!mark.told.what.empty() && kind <= gravest) continue;
+    gravest = kind;
+    mark.told = {kept_without_padding(line->what), kept_without_padding(first_sentences(line->why)),
+                 line->rule};
+  }
+}
+
 std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::Run run, std::uint64_t number) {
   if (number == 0) return nullptr;
   while (run.world().steps() + 1 < number) run.step(timeline.journal());
@@ -84,6 +103,7 @@ std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::Run 
   add_cause(step, mark);
   add_verdict(step, mark);
   add_evidence(step, mark);
+  if (mark.mistake.empty()) add_story_line(step, mark);
   return std::make_shared<DecisionMark>(std::move(mark));
 }
 

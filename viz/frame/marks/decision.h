@@ -60,6 +60,12 @@ struct DecisionMark {
     std::optional<raft::Rule> rule{};
     std::string tag{};  // stands at the server, if nothing else would show it: "steps down"
   };
+  // The step's gravest line of the story. The caption prefers it to `gist`, so that an event has one sentence.
+  struct Told {
+    std::string what;  // empty if the story has none but details
+    std::string why;
+    const char* citation = "";
+  } told;
   Sentence gist;                       // the most telling one
   std::vector<Sentence> side_effects;  // the others, in their order
   const char* timer = "";              // what became of a follower's election timer: "timer restarts"

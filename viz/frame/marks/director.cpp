@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "viz/frame/conflicts.h"
-#include "viz/frame/find.h"
 #include "viz/frame/marks/caption.h"
 #include "viz/frame/marks/decision.h"
 
@@ -34,23 +32,6 @@ std::uint64_t colours_of(const std::vector<LinkView>& links) {
   std::uint64_t hash = 0;
   for (const LinkView& link : links) hash = with_value(hash, link.cut ? 1 : 0);
   return hash;
-}
-
-// The leader, and the followers to which it is sending committed entries. Kind None if there are none.
-Focus repair_in(const Frame& frame) {
-  Focus repair{Focus::Kind::None, 0, frame.event, frame.time_us};
-  const MemberView* leader = current_leader(frame);
-  if (leader == nullptr) return repair;
-  for (const MessageView& view : frame.messages) {
-    const MemberView* follower = find_member(frame, view.message.to);
-    if (view.message.from != leader->id || view.doomed || follower == nullptr ||
-        (view.message.entries.empty() && !view.is_probe) || !lags_behind(*follower, *leader))
-      continue;
-    repair.kind = Focus::Kind::Repair;
-    repair.server = leader->id;
-    repair.servers.set(static_cast<std::size_t>(follower->id.value()));
-  }
-  return repair;
 }
 
 }  // namespace
@@ -94,24 +75,38 @@ bool FlashGuard::pass(double clock_s, Frame& frame) {
 
 void Director::read_story(const lab::Timeline& timeline) {
   const std::span<const lab::StoryLine> story = timeline.story(kLinesLookedBack);
-  const auto first = std::partition_point(story.begin(), story.end(),
-                                          [&](const lab::StoryLine& line) { return line.event <= event_; });
+  const auto first = std::partition_point(story.begin(), story.end(), [&](const lab::StoryLine& line) {
+    return line.event <= event_ && line.time_us <= time_us_;  // a wait is told between two events
+  });
   for (auto line = first; line != story.end(); ++line) {
-    picker_.add(event_of(*line, timeline.world(), timeline.journal()));
+    picker_.add(event_of(*line, timeline.world()));
     const Focus& focus = picker_.focus();
     if (shown_ == nullptr || focus.serial == shown_->serial) continue;
-    if (!next_ || !is_turning_point(*next_) || focus.kind >= next_->kind || focus.is_by_hand) next_ = focus;
+    enqueue(focus);
     if (!focus.is_by_hand || focus.event != line->event) continue;
     for (Loss& loss : losses_) loss.fresh_until_s = 0;
   }
 }
 
-bool Director::may_show_next() const {
+void Director::enqueue(const Focus& focus) {
+  constexpr std::size_t kMaxWaiting = 3;
+  const Focus* last = waiting_.empty() ? nullptr : &waiting_.back();
+  if (last == nullptr || !is_turning_point(*last) || focus.is_by_hand) {
+    waiting_ = {focus};
+  } else if (last->serial != focus.serial && is_turning_point(focus)) {
+    if (last->time_us == focus.time_us && waiting_.size() < kMaxWaiting) return waiting_.push_back(focus);
+    if (focus.kind >= waiting_.front().kind) waiting_ = {focus};
+  }
+}
+
+// `waits`: as in PlayClock.
+bool Director::may_show_next(bool waits) const {
   constexpr double kGlimpseS = 0.5;
   constexpr double kHeadlineS = 1.6;
-  return next_->is_by_hand || clock_s_ >= read_s_ ||
-         (is_turning_point(*next_) &&
-          clock_s_ - shown_s_ >= (is_turning_point(*shown_) ? kHeadlineS : kGlimpseS));
+  const Focus& next = waiting_.front();
+  if (next.is_by_hand || clock_s_ >= read_s_) return true;
+  return is_turning_point(next) && !(waits && next.time_us == shown_->time_us) &&
+         clock_s_ - shown_s_ >= (is_turning_point(*shown_) ? kHeadlineS : kGlimpseS);
 }
 
 // If an event has joined the focus that is shown, it gets half the time again.
@@ -124,7 +119,9 @@ void Director::show(Focus focus, const lab::Timeline& timeline, const Frame& fra
   if (is_new) shown_s_ = clock_s_;
   read_s_ = std::max(is_new ? 0 : read_s_, clock_s_ + share * traits.reading_s);
   still_until_s_ = stops ? clock_s_ + share * traits.still_s : 0;
-  if (stops) focus.decision = decision_of_event(timeline, focus.event);
+  // A request and its reply are drawn at the client, beside all that goes on.
+  const bool is_at_client = traits.group == FocusKind::Group::Client && focus.kind != Focus::Kind::Commit;
+  if (stops && !is_at_client) focus.decision = decision_of_event(timeline, focus.event);
   shown_ = std::make_shared<const Focus>(std::move(focus));
 }
 
@@ -135,14 +132,8 @@ void Director::replace_if_over(const lab::Timeline& timeline, const Frame& frame
   const bool is_old = lasts == FocusKind::Lasts::Summary || !frame.clock
                           ? !picker_.goes_on(focus, frame.time_us)
                           : clock_s_ - shown_s_ > kLongestMomentS;
-  const bool is_over = !is_current(focus, frame) || (lasts != FocusKind::Lasts::UntilDone && is_old);
-  const bool leads_to_repair = is_over || focus.kind == Kind::State || focus.kind == Kind::Action ||
-                               focus.kind == Kind::Leader || focus.kind == Kind::StepDown;
-  if (!leads_to_repair) return;
-  Focus next = repair_in(frame);
-  if (next.kind == Kind::None && !is_over) return;
-  if (next.kind == Kind::None) next.kind = Kind::State;
-  picker_.replace(std::move(next));
+  if (is_current(focus, frame) && (lasts == FocusKind::Lasts::UntilDone || !is_old)) return;
+  picker_.replace({Kind::State, 0, frame.event, frame.time_us});
   show(picker_.focus(), timeline, frame);
 }
 
@@ -182,15 +173,16 @@ void Director::direct(const lab::Timeline& timeline, const std::optional<PlayClo
   if (clock ? guard_.pass(clock_s_, frame) : has_moved) {
     const Focus& newest = picker_.focus();
     if (shown_ == nullptr || !clock) {
-      next_.reset();
+      waiting_.clear();
       show(newest, timeline, frame);
-    } else if (next_ && may_show_next()) {
-      show(next_->serial == newest.serial ? newest : *next_, timeline, frame);
-      next_ = shown_->serial == newest.serial ? std::nullopt : std::optional(newest);
+    } else if (!waiting_.empty() && may_show_next(clock->waits)) {
+      show(waiting_.front().serial == newest.serial ? newest : waiting_.front(), timeline, frame);
+      waiting_.erase(waiting_.begin());
+      if (waiting_.empty() && shown_->serial != newest.serial) waiting_ = {newest};
     } else if (newest.serial == shown_->serial && newest.event != shown_->event) {
       show(newest, timeline, frame);
     }
-    if (!next_ && clock_s_ >= read_s_) replace_if_over(timeline, frame);
+    if (waiting_.empty() && clock_s_ >= read_s_) replace_if_over(timeline, frame);
   }
   frame.focus = shown_;
 }

@@ -52,7 +52,7 @@ class Director {
   // Real seconds until another caption may appear.
   double unread_s(double clock_s) const { return read_s_ - clock_s; }
   // Whether automatic speed has to let time stand still.
-  bool wants_stillness(double clock_s) const { return clock_s < still_until_s_ || next_.has_value(); }
+  bool wants_stillness(double clock_s) const { return clock_s < still_until_s_ || !waiting_.empty(); }
 
  private:
   struct Loss {
@@ -61,7 +61,8 @@ class Director {
   };
 
   void read_story(const lab::Timeline& timeline);
-  bool may_show_next() const;
+  void enqueue(const Focus& focus);
+  bool may_show_next(bool waits) const;
   void show(Focus focus, const lab::Timeline& timeline, const Frame& frame);
   void replace_if_over(const lab::Timeline& timeline, const Frame& frame);
   void keep_losses(Frame& frame);
@@ -72,7 +73,8 @@ class Director {
   double clock_s_ = 0;
   FocusPicker picker_;
   std::shared_ptr<const Focus> shown_;
-  std::optional<Focus> next_;  // the most important focus since `shown_`
+  std::vector<Focus>
+      waiting_;  // the most important focus since `shown_`, or the turning points of one instant
   // By the clock.
   double shown_s_ = 0;
   double read_s_ = 0;

@@ -6,6 +6,8 @@
 #include "base/text.h"
 #include "lab/telling/vote_grounds.h"
 #include "raft/inspection.h"
+#include "viz/frame/conflicts.h"
+#include "viz/frame/entry_words.h"
 #include "viz/frame/marks/step.h"
 
 namespace raftarium::viz {
@@ -121,7 +123,7 @@ constexpr std::array<CountingRule, 5> kCountingRules{{
     {raft::Rule::CountPreVotes, Counted::Votes, "pre-votes"},
     {raft::Rule::CheckQuorum, Counted::Heard, ""},
     {raft::Rule::ReadConfirm, Counted::Read, "confirm the leader"},
-    {raft::Rule::Commit, Counted::Copies, "confirm entry "},
+    {raft::Rule::Commit, Counted::Copies, "confirm "},
 }};
 
 const CountingRule* counting_rule(const raft::Decision& decision) {
@@ -135,7 +137,11 @@ std::string title_of_tally(const ReplayedStep& step, const raft::Decision& count
                            const DecisionMark& mark) {
   const auto& [before, after] = *mark.change;
   std::string title = counting_rule(count)->title;
-  if (count.rule == raft::Rule::Commit) title += base::text(index_in(count, 0));
+  if (count.rule == raft::Rule::Commit) {
+    const auto entry = entry_in(step.after, mark.server, index_in(count, 0));
+    title += entry ? kept(name_of_entry(view_of_entry(*entry, step.after.config().names)))
+                   : base::text("entry ", index_in(count, 0));
+  }
   if (count.rule == raft::Rule::CheckQuorum) {
     const sim::World& now = step.timeline.world();
     const bool has_stopped = std::any_of(count.counted.begin(), count.counted.end(), [&](raft::NodeId id) {

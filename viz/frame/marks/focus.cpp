@@ -3,40 +3,42 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/text.h"
+#include "base/check.h"
 #include "viz/drawing/sentences.h"
 #include "viz/frame/entry_words.h"
-#include "viz/frame/marks/harm.h"
 #include "viz/frame/marks/step.h"
-#include "viz/frame/stored_log.h"
 
 namespace raftarium::viz {
 namespace {
 
 using Lasts = FocusKind::Lasts;
+using Group = FocusKind::Group;
 
 constexpr std::array<FocusKind, static_cast<std::size_t>(Focus::Kind::Violation) + 1> kFocusKinds{{
-    {Focus::Kind::None, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::State, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::Repair, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::Load, Lasts::Summary, 2, 0},
-    {Focus::Kind::Campaigns, Lasts::Summary, 2, 0},
-    {Focus::Kind::Churn, Lasts::Summary, 2, 0},
-    {Focus::Kind::Action, Lasts::Moment, 2, 0},
-    {Focus::Kind::Request, Lasts::UntilDone, 2, 0, true},
-    {Focus::Kind::Retry, Lasts::UntilDone, 2, 0, true},
-    {Focus::Kind::Reply, Lasts::Moment, 3, 2, true},
-    {Focus::Kind::Commit, Lasts::Moment, 2, 1.2, true},
-    {Focus::Kind::PreVote, Lasts::UntilDone, 2, 0, true},
-    {Focus::Kind::Election, Lasts::UntilDone, 2, 0, true},
-    {Focus::Kind::Other, Lasts::Moment, 2, 0},
-    {Focus::Kind::SnapshotSent, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::Storage, Lasts::Moment, 3.5, 2.2},
-    {Focus::Kind::Leader, Lasts::Moment, 3, 1.8},
-    {Focus::Kind::StepDown, Lasts::Moment, 3, 2.2},
-    {Focus::Kind::Overwrite, Lasts::Moment, 3.5, 2.2},
-    {Focus::Kind::StaleRead, Lasts::Moment, 4, 2.5},
-    {Focus::Kind::Violation, Lasts::Moment, 4, 2.5},
+    {Focus::Kind::None, Group::Background, Lasts::UntilDone, 2, 0},
+    {Focus::Kind::State, Group::Background, Lasts::UntilDone, 2, 0},
+    {Focus::Kind::Load, Group::Client, Lasts::Summary, 2, 0},
+    {Focus::Kind::Campaigns, Group::Campaign, Lasts::Summary, 2, 0},
+    {Focus::Kind::Churn, Group::Leadership, Lasts::Summary, 2, 0},
+    {Focus::Kind::Action, Group::Action, Lasts::Moment, 2, 0},
+    {Focus::Kind::Restart, Group::Action, Lasts::Moment, 2, 2},
+    {Focus::Kind::Request, Group::Client, Lasts::UntilDone, 2, kClientTravelS},
+    {Focus::Kind::Retry, Group::Client, Lasts::UntilDone, 2.5, kClientTravelS},
+    {Focus::Kind::Reply, Group::Client, Lasts::Moment, 2.5, 2},
+    {Focus::Kind::Commit, Group::Client, Lasts::Moment, 2, 1.2},
+    {Focus::Kind::PreVote, Group::Campaign, Lasts::UntilDone, 2, 0},
+    {Focus::Kind::Election, Group::Campaign, Lasts::UntilDone, 2, 0},
+    {Focus::Kind::Other, Group::Rare, Lasts::Moment, 2, 0},
+    {Focus::Kind::CaughtUp, Group::Rare, Lasts::Moment, 2.5, 1.5, true},
+    {Focus::Kind::CatchUp, Group::Rare, Lasts::UntilDone, 2.5, 0, true},
+    {Focus::Kind::SnapshotSent, Group::Rare, Lasts::UntilDone, 2.5, 0, true},
+    {Focus::Kind::Stall, Group::Rare, Lasts::Moment, 2.5, 0, true},
+    {Focus::Kind::Storage, Group::Rare, Lasts::Moment, 3, 2.2, true},
+    {Focus::Kind::Leader, Group::Leadership, Lasts::Moment, 3, 1.8, true},
+    {Focus::Kind::StepDown, Group::Leadership, Lasts::Moment, 3, 2.2, true},
+    {Focus::Kind::Overwrite, Group::Loss, Lasts::Moment, 3.5, 2.2, true},
+    {Focus::Kind::StaleRead, Group::Harm, Lasts::Moment, 4, 2.5, true},
+    {Focus::Kind::Violation, Group::Harm, Lasts::Moment, 4, 2.5, true},
 }};
 
 constexpr bool has_row_for_each_focus() {
@@ -50,120 +52,90 @@ static_assert(has_row_for_each_focus(), "kFocusKinds needs a row for each Focus:
 constexpr int kMaxRepeats = 2;  // of the same thing get captions of their own
 constexpr std::size_t kMaxWaitingRequests = 2;
 
-bool is_by_hand(const lab::StoryLine& line, const lab::Journal& journal) {
-  const auto item = std::partition_point(journal.begin(), journal.end(), [&](const lab::JournalItem& one) {
-    return one.time_us < line.time_us;
-  });
-  return item != journal.end() && item->time_us == line.time_us;
-}
-
 // A new leader's no-op and a membership change have other captions.
-void describe_commit(const sim::World& world, Focus& event) {
-  constexpr std::size_t kMaxName = 24;  // bytes
-  const auto entry = entry_in(world, event.server, event.index);
-  if (entry && (entry->type != raft::EntryType::Normal || entry->data.size() == 0)) return;
-  if (world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests) {
-    event.kind = Focus::Kind::Load;  // the tally is at the next entry already
-    return;
-  }
-  const std::string text = entry ? view_of_entry(*entry, world.config().names).text : "";
-  event.kind = Focus::Kind::Commit;
-  event.what = base::text(world.name(event.server), " commits ",
-                          text.empty() || text.size() > kMaxName ? "the entry" : text, " at index ",
-                          event.index, '.');
+Focus::Kind kind_of_commit(const lab::StoryLine& line, const sim::World& world) {
+  const auto entry = entry_in(world, line.node, line.index);
+  if (entry && (entry->type != raft::EntryType::Normal || entry->data.size() == 0))
+    return Focus::Kind::None;
+  // With many requests, the tally is at the next entry already.
+  return world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests ? Focus::Kind::Load
+                                                                             : Focus::Kind::Commit;
 }
 
-void describe_request(const lab::StoryLine& line, const sim::World& world, Focus& event) {
-  if (line.request == 0 || line.request > world.requests().size()) return;
-  const sim::Request& request = world.requests()[static_cast<std::size_t>(line.request - 1)];
-  const bool is_one_of_many =
-      request.load != 0 || world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests;
-  if (line.topic == lab::Topic::Request) {
-    event.kind = is_one_of_many && !event.is_by_hand ? Focus::Kind::Load : Focus::Kind::Request;
-    if (!request.is_linearizable()) event.why = "That server answers from its own state, and asks nobody.";
-  } else if (line.topic == lab::Topic::Retry) {
-    if (request.asked_us > request.sent_us + world.config().request_deadline_us) return;
-    event.kind = is_one_of_many ? Focus::Kind::Load : Focus::Kind::Retry;
-    if (!is_one_of_many)
-      event.what = "The client retries " + kept_without_padding(sim::describe(request)) + '.';
-  } else if (const std::string missed = missed_write(world, request); !missed.empty()) {
-    const std::string value = request.found ? request.key() + "=" + request.value : "no " + request.key();
-    event.kind = Focus::Kind::StaleRead;
-    event.what = base::text("Stale read: ", world.name(request.answered_by), " returns ",
-                            kept_without_padding(base::one_line(value)), ", not ", missed, '.');
-    event.why = missed + " was acknowledged before this read began.";
-  } else {
-    event.kind = request.load != 0 ? Focus::Kind::Load : Focus::Kind::Reply;
-    const bool is_acknowledged =
-        !request.is_read() && request.state == sim::RequestState::Committed && request.succeeded;
-    event.index = is_acknowledged ? request.index : raft::Index();
-  }
+// Returns Load if the request is one of many, and otherwise `single`.
+Focus::Kind kind_of_request(const lab::StoryLine& line, const sim::World& world, Focus::Kind single) {
+  if (line.request == 0 || line.request > world.requests().size()) return Focus::Kind::None;
+  const bool is_of_load = world.requests()[static_cast<std::size_t>(line.request - 1)].load != 0;
+  const bool is_crowded =
+      single != Focus::Kind::Reply && world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests;
+  return (is_of_load || is_crowded) && !line.is_by_hand ? Focus::Kind::Load : single;
 }
 
-Focus::Kind kind_of_topic(lab::Topic topic) {
-  switch (topic) {
-    case lab::Topic::Action:
-    case lab::Topic::Crash:
-    case lab::Topic::Restart:
-    case lab::Topic::Load:
-      return Focus::Kind::Action;
-    case lab::Topic::PreVote:
-      return Focus::Kind::PreVote;
-    case lab::Topic::Election:
-      return Focus::Kind::Election;
-    case lab::Topic::Leader:
-      return Focus::Kind::Leader;
-    case lab::Topic::StepDown:
-      return Focus::Kind::StepDown;
-    case lab::Topic::Overwrite:
-      return Focus::Kind::Overwrite;
-    case lab::Topic::SnapshotSent:
-      return Focus::Kind::SnapshotSent;
-    case lab::Topic::Recovery:
-    case lab::Topic::SnapshotTaken:
-    case lab::Topic::SnapshotInstalled:
-      return Focus::Kind::Storage;
-    case lab::Topic::Other:
-      return Focus::Kind::Other;
-    case lab::Topic::Violation:
-      return Focus::Kind::Violation;
-    default:
-      return Focus::Kind::None;
-  }
-}
-
-std::string without_digits(std::string text) {
-  std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });
-  return text;
+Focus::Kind kind_of_line(const lab::StoryLine& line, const sim::World& world) {
+  using Kind = Focus::Kind;
+  using lab::Topic;
+  static constexpr std::array<std::pair<Topic, Kind>, 24> kKinds{{
+      {Topic::Detail, Kind::None},
+      {Topic::Action, Kind::Action},
+      {Topic::Crash, Kind::Action},
+      {Topic::Restart, Kind::Restart},
+      {Topic::Load, Kind::Action},
+      {Topic::Request, Kind::Request},
+      {Topic::Retry, Kind::Retry},
+      {Topic::Reply, Kind::Reply},
+      {Topic::StaleRead, Kind::StaleRead},
+      {Topic::Commit, Kind::Commit},
+      {Topic::PreVote, Kind::PreVote},
+      {Topic::Election, Kind::Election},
+      {Topic::Leader, Kind::Leader},
+      {Topic::StepDown, Kind::StepDown},
+      {Topic::Overwrite, Kind::Overwrite},
+      {Topic::Recovery, Kind::Storage},
+      {Topic::SnapshotTaken, Kind::Storage},
+      {Topic::SnapshotSent, Kind::SnapshotSent},
+      {Topic::SnapshotInstalled, Kind::Storage},
+      {Topic::CatchUp, Kind::CatchUp},
+      {Topic::CaughtUp, Kind::CaughtUp},
+      {Topic::Stall, Kind::Stall},
+      {Topic::Other, Kind::Other},
+      {Topic::Violation, Kind::Violation},
+  }};
+  const auto& [topic, kind] = kKinds.at(static_cast<std::size_t>(line.topic));
+  CHECK(topic == line.topic, "kKinds needs a row for each lab::Topic, in the same order");
+  if (kind == Kind::Commit) return kind_of_commit(line, world);
+  if (traits_of(kind).group == Group::Client) return kind_of_request(line, world, kind);
+  return topic == Topic::Crash && !line.index.is_zero() ? Kind::Storage : kind;
 }
 
 }  // namespace
 
 const FocusKind& traits_of(Focus::Kind kind) { return kFocusKinds.at(static_cast<std::size_t>(kind)); }
 
-Focus event_of(const lab::StoryLine& line, const sim::World& world, const lab::Journal& journal) {
-  Focus event{kind_of_topic(line.topic), 0, line.event, line.time_us};
-  if (line.topic == lab::Topic::Detail) return event;
+Focus event_of(const lab::StoryLine& line, const sim::World& world) {
+  Focus event{kind_of_line(line, world), 0, line.event, line.time_us};
+  if (event.kind == Focus::Kind::None) return event;
   if (line.node.value() <= world.members().size()) event.server = line.node;
-  event.servers.set(static_cast<std::size_t>(event.server.value()));
+  const bool is_sent = event.kind == Focus::Kind::CatchUp || event.kind == Focus::Kind::SnapshotSent;
+  event.servers.set(static_cast<std::size_t>((is_sent ? line.peer : event.server).value()));
   event.first_term = event.term = line.term;
   event.index = line.index;
   event.request = line.request;
+  event.topic = line.topic;
   event.is_pre_vote = line.topic == lab::Topic::PreVote;
-  event.is_by_hand = (line.topic <= lab::Topic::Request || event.kind == Focus::Kind::Storage) &&
-                     is_by_hand(line, journal);
-  if (line.topic == lab::Topic::Crash && line.time_us == world.now_us() &&
-      world.disk(line.node) != nullptr && read_stored_log(*world.disk(line.node), {}).has_torn_tail)
-    event.kind = Focus::Kind::Storage;
+  event.is_futile = line.is_futile;
+  event.is_by_hand =
+      line.is_by_hand && (traits_of(event.kind).group == Group::Action ||
+                          event.kind == Focus::Kind::Request || event.kind == Focus::Kind::Storage);
   event.citation = line.rule;
-  if (line.topic == lab::Topic::Commit) describe_commit(world, event);
-  if (line.topic >= lab::Topic::Request && line.topic <= lab::Topic::Reply)
-    describe_request(line, world, event);
-  if (event.kind == Focus::Kind::Leader)
-    event.what = base::text(world.name(event.server), " wins term ", event.term, '.');
-  if (event.kind < Focus::Kind::Action) return event;
-  if (event.what.empty()) event.what = kept_without_padding(line.what);
-  if (event.why.empty() && event.kind != Focus::Kind::Request) event.why = first_sentence(line.why);
+  if (event.kind == Focus::Kind::Load) return event;
+  event.what = kept_without_padding(line.what);
+  event.why = kept_without_padding(first_sentences(line.why));
+  // "Violated: PROPERTY: REASON" is too long for a headline.
+  const std::size_t colon = event.what.find(": ", std::string_view("Violated: ").size());
+  if (line.is_violation && colon != std::string::npos) {
+    event.why = first_sentence(std::string_view(event.what).substr(colon + 2));
+    event.what.resize(colon);
+  }
   return event;
 }
 
@@ -189,11 +161,6 @@ void FocusPicker::extend(Streak& streak, const Focus& event) const {
 
 void FocusPicker::summarize_campaign(Focus& event) {
   Streak& own = campaigns_.at(static_cast<std::size_t>(event.server.value()));
-  const auto has_failed = [&](const Streak& one) {
-    return one.count > 0 && !one.is_pre_vote && one.last_term + 1 == event.term;
-  };
-  if (!event.is_pre_vote && std::any_of(campaigns_.begin(), campaigns_.end(), has_failed))
-    event.why = base::text("Nobody has won term ", event.term.value() - 1, ". ", event.why);
   extend(own, event);
   if (own.count <= kMaxRepeats) return;
   event.kind = Focus::Kind::Campaigns;
@@ -226,37 +193,40 @@ void FocusPicker::summarize_client(Focus& event) {
     is_loaded_ = false;
   } else if (event.kind == Kind::Commit) {
     if (is_loaded_) event.kind = Kind::Load;
-    if (!is_loaded_) committed_ = event.index;
   } else if (event.kind == Kind::Load || !follows(event.request)) {
     event.kind = Kind::Load;
     is_loaded_ = true;
-  } else if (event.kind == Kind::Reply && !event.index.is_zero() && event.index <= committed_) {
-    event.kind = Kind::None;  // the commit has said it
+  } else if (event.kind == Kind::Retry && count_repeat(event) > kMaxRepeats) {
+    event.kind = Kind::None;
   }
+}
+
+int FocusPicker::count_repeat(const Focus& event) {
+  return ++repeats_[{event.topic, event.citation, event.kind == Focus::Kind::Retry ? event.request : 0}];
 }
 
 void FocusPicker::summarize(Focus& event) {
   using Kind = Focus::Kind;
-  const bool is_of_leadership = event.kind == Kind::PreVote || event.kind == Kind::Election ||
-                                event.kind == Kind::Leader || event.kind == Kind::StepDown;
-  if (event.kind == Kind::Action) {
+  const Group group = traits_of(event.kind).group;
+  if (group == Group::Action) {
     leaders_ = {};
     repeats_.clear();
     scripted_requests_ = 0;
-  } else if (event.kind == Kind::PreVote || event.kind == Kind::Election) {
+  } else if (group == Group::Client) {
+    summarize_client(event);
+  } else if (group == Group::Campaign) {
     summarize_campaign(event);
+  } else if (group == Group::Rare) {
+    if (!event.is_by_hand && count_repeat(event) > kMaxRepeats) event.kind = Kind::None;
   } else if (event.kind == Kind::Leader) {
     summarize_leader(event);
-  } else if (event.kind >= Kind::Other && event.kind <= Kind::Storage) {
-    if (++repeats_[without_digits(event.what)] > kMaxRepeats) event.kind = Kind::None;
   } else if (event.kind == Kind::Violation) {
-    if (++repeats_[event.citation] > 1) event.kind = Kind::None;
+    if (count_repeat(event) > 1) event.kind = Kind::None;
   } else if (event.kind == Kind::StaleRead) {
-    if (!follows(event.request) && ++repeats_["stale"] > kMaxRepeats) event.kind = Kind::Load;
-  } else if (event.kind <= Kind::Commit) {
-    summarize_client(event);
+    if (!follows(event.request) && count_repeat(event) > kMaxRepeats) event.kind = Kind::Load;
   }
-  if (is_of_leadership && leaders_.count > kMaxRepeats + 1 && is_live(leaders_, event.time_us)) {
+  if ((group == Group::Campaign || group == Group::Leadership) && leaders_.count > kMaxRepeats + 1 &&
+      is_live(leaders_, event.time_us)) {
     event.kind = Kind::Churn;
     event.first_term = leaders_.first_term;
   }
@@ -265,22 +235,27 @@ void FocusPicker::summarize(Focus& event) {
 bool FocusPicker::joins(const Focus& event) const {
   using Kind = Focus::Kind;
   if (event.kind != focus_.kind) return false;
-  return (traits_of(event.kind).lasts == Lasts::Summary && event.is_pre_vote == focus_.is_pre_vote) ||
-         event.kind == Kind::Churn || (event.kind == Kind::Overwrite && event.index == focus_.index) ||
-         (event.kind == Kind::Retry && event.request == focus_.request) ||
-         ((event.kind == Kind::Election || event.kind == Kind::PreVote) && event.term == focus_.term);
+  const FocusKind& traits = traits_of(event.kind);
+  if (traits.lasts == Lasts::Summary)
+    return event.kind == Kind::Churn || event.is_pre_vote == focus_.is_pre_vote;
+  if (traits.group == Group::Campaign)
+    return event.term == focus_.term && event.is_futile == focus_.is_futile;
+  return event.kind == Kind::Retry && event.what == focus_.what;
 }
 
 bool FocusPicker::gives_way(const Focus& event) const {
   using Kind = Focus::Kind;
+  const FocusKind& traits = traits_of(event.kind);
+  if (traits.is_turning_point) return false;
   const bool is_new_action =
-      (event.kind == Kind::Action || event.kind == Kind::Request) && event.event > focus_.event;
+      (traits.group == Group::Action || event.kind == Kind::Request) && event.event > focus_.event;
   if (event.time_us == focus_.time_us && event.kind < focus_.kind && !is_new_action) return true;
-  if (traits_of(event.kind).lasts != Lasts::Summary || event.kind == Kind::Churn) return false;
-  // What repeats interrupts neither another summary nor something that is under way.
-  const Lasts lasts = traits_of(focus_.kind).lasts;
-  if (lasts == Lasts::Summary) return goes_on(focus_, event.time_us);
-  return lasts == Lasts::UntilDone && focus_.kind > Kind::State &&
+  const bool is_aside = event.is_futile && !focus_.is_futile;
+  if ((traits.lasts != Lasts::Summary && !is_aside) || event.kind == Kind::Churn) return false;
+  // What repeats or is futile interrupts neither a summary nor something that is under way.
+  const FocusKind& shown = traits_of(focus_.kind);
+  if (shown.lasts == Lasts::Summary) return goes_on(focus_, event.time_us);
+  return shown.lasts == Lasts::UntilDone && shown.group != Group::Background &&
          event.time_us - focus_.time_us < timeout_us_;
 }
 
@@ -294,11 +269,7 @@ void FocusPicker::add(Focus event) {
     focus_.event = event.event;
     focus_.time_us = event.time_us;
   } else if (!gives_way(event)) {
-    if (event.time_us == focus_.time_us && is_turning_point(focus_) && !event.is_by_hand)
-      event.also = focus_.what;
     replace(std::move(event));
-  } else if (is_turning_point(event)) {
-    focus_.also = event.what;
   }
 }
 

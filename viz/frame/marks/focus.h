@@ -7,6 +7,8 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "lab/timeline/run.h"
@@ -14,16 +16,20 @@
 
 namespace raftarium::viz {
 
+inline constexpr double kClientTravelS =
+    0.8;  // real seconds in which a request or a reply crosses the stage
+
+// An event keeps the sentence of its line in the story. Only State and the summaries are worded from the frame.
 struct Focus {
-  // Of two events in one instant, the later kind wins. kFocusKinds has a row for each.
+  // In the order of their gravity. kFocusKinds has a row for each.
   enum class Kind : std::uint8_t {
-    None,    // nothing has happened yet
-    State,   // the last event is over, so the caption describes the cluster
-    Repair,  // `server` sends `servers` the entries that they lack
+    None,   // nothing has happened yet
+    State,  // the last event is over, so the caption describes the cluster
     Load,
     Campaigns,  // `servers` start one election after another, since `first_term`
     Churn,      // one leader follows another, since `first_term`
     Action,
+    Restart,
     Request,
     Retry,
     Reply,
@@ -31,7 +37,10 @@ struct Focus {
     PreVote,
     Election,
     Other,
+    CaughtUp,
+    CatchUp,
     SnapshotSent,
+    Stall,
     Storage,  // a write is torn, a torn tail is cut off, or a snapshot is taken or installed
     Leader,
     StepDown,
@@ -43,18 +52,19 @@ struct Focus {
   std::uint64_t serial = 0;  // grows with each new caption, and stays if an event only joins this one
   std::uint64_t event = 0;   // the newest one that belongs to it
   std::int64_t time_us = 0;
-  raft::NodeId server{};
-  ServerSet servers{};  // `server`, and those whose events have joined
-  raft::Term first_term{};
-  raft::Term term{};
-  raft::Index index{};
-  std::uint64_t request = 0;
-  bool is_pre_vote = false;  // of Campaigns
-  bool is_by_hand = false;
-  std::string what{};  // empty if the caption is worded from the frame
+  raft::NodeId server{};      // kNone if it is about the whole cluster
+  ServerSet servers{};        // `server` or its StoryLine::peer, and those whose events have joined
+  raft::Term first_term{};    // Campaigns and Churn
+  raft::Term term{};          // of the first event
+  raft::Index index{};        // as in StoryLine
+  std::uint64_t request = 0;  // as in StoryLine
+  lab::Topic topic = lab::Topic::Detail;
+  bool is_pre_vote = false;  // PreVote and Campaigns
+  bool is_futile = false;    // as in StoryLine
+  bool is_by_hand = false;   // the user has just caused it, so it does not wait for another caption
+  std::string what{};
   std::string why{};
   const char* citation = "";
-  std::string also{};                              // another turning point of the same instant
   std::shared_ptr<const DecisionMark> decision{};  // to be marked while time stands still at it
 };
 
@@ -64,17 +74,33 @@ struct FocusKind {
     UntilDone,  // a process, such as an election
     Summary     // of events that repeat
   };
+  enum class Group : std::uint8_t {
+    Background,  // no single event causes it
+    Action,
+    Client,
+    Campaign,
+    Rare,  // told only the first few times after an action
+    Leadership,
+    Loss,
+    Harm
+  };
   Focus::Kind kind;
+  Group group;
   Lasts lasts;
-  double reading_s;             // real seconds for which its caption stays, at least
-  double still_s;               // of those, automatic speed stops time for this long
-  bool counts_replies = false;  // the stage has a tally meanwhile, so replies should arrive one by one
+  double reading_s;               // real seconds for which its caption stays, at least
+  double still_s;                 // of those, automatic speed stops time for this long
+  bool is_turning_point = false;  // it gets a caption even if another event has the same instant
+
+  // The stage has a tally meanwhile, so replies should arrive one by one.
+  bool counts_replies() const {
+    return lasts != Lasts::Summary && (group == Group::Client || group == Group::Campaign);
+  }
 };
 const FocusKind& traits_of(Focus::Kind kind);
-inline bool is_turning_point(const Focus& focus) { return focus.kind >= Focus::Kind::Leader; }
+inline bool is_turning_point(const Focus& focus) { return traits_of(focus.kind).is_turning_point; }
 
 // The event of a story's line, of kind None if it never makes a caption. `world`: at that line or later.
-Focus event_of(const lab::StoryLine& line, const sim::World& world, const lab::Journal& journal);
+Focus event_of(const lab::StoryLine& line, const sim::World& world);
 
 // Chooses the focus from a run's events, in their order.
 //
@@ -86,7 +112,7 @@ class FocusPicker {
 
   const Focus& focus() const { return focus_; }
   void add(Focus event);
-  // For a focus that no event causes: State and Repair.
+  // For State, which no event causes.
   void replace(Focus focus);
   // Whether more events of a summary can be expected at this time.
   bool goes_on(const Focus& summary, std::int64_t now_us) const;
@@ -108,6 +134,7 @@ class FocusPicker {
   void summarize_client(Focus& event);
   void extend(Streak& streak, const Focus& event) const;
   bool is_live(const Streak& streak, std::int64_t now_us) const;
+  int count_repeat(const Focus& event);
   bool follows(std::uint64_t request) const;
   bool joins(const Focus& event) const;
   bool gives_way(const Focus& event) const;
@@ -116,11 +143,11 @@ class FocusPicker {
   Focus focus_;
   std::array<Streak, sim::kMaxMembers + 1> campaigns_{};  // by id
   Streak leaders_;
-  std::map<std::string, int> repeats_;   // since the last action, by the words without their numbers
+  // Since the last action, by topic, rule and request.
+  std::map<std::tuple<lab::Topic, std::string_view, std::uint64_t>, int> repeats_;
   std::vector<std::uint64_t> followed_;  // the latest requests that had a caption of their own
   int scripted_requests_ = 0;            // since the last action
   bool is_loaded_ = false;               // the latest request is one of many
-  raft::Index committed_;                // the last commit that had a caption
 };
 
 }  // namespace raftarium::viz

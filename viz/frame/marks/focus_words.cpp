@@ -1,7 +1,9 @@
-// What a focus says, and which messages it names. Numbers that can change come from the frame.
+// What a focus says, and which messages it names. Only the cluster's state and the summaries of repetition are worded
+// here, with the frame's numbers.
 
 #include <algorithm>
 
+#include "sim/attempts.h"
 #include "viz/drawing/sentences.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/conflicts.h"
@@ -188,7 +190,8 @@ Caption caption_of_campaigns(const Focus& focus, const Frame& frame) {
   Caption caption{is_one ? list_of_servers(frame, focus.servers) + " keeps" : Words("Servers keep")};
   caption.what += focus.is_pre_vote ? Words(" asking for pre-votes.")
                                     : " starting elections: " + terms_since(focus, frame, focus.servers);
-  if (first == frame.members.end()) return caption;
+  caption.why = why_term_stays(focus, frame);
+  if (first == frame.members.end() || !caption.why.empty()) return caption;
   const Words name = is_one ? Words("It") : server_name(frame, first->id);
   caption.why =
       name + " " +
@@ -198,106 +201,19 @@ Caption caption_of_campaigns(const Focus& focus, const Frame& frame) {
   return caption;
 }
 
-bool has_moved_on(const Focus& focus, const RequestView& request) {
-  return focus.kind == Focus::Kind::Request && focus.server != raft::kNone && request.node != focus.server;
-}
-
-Words why_of_request(const Focus& focus, const Frame& frame, const RequestView& request) {
-  const MemberView* server = find_member(frame, request.node);
-  if (server == nullptr) return {};
-  const Words name = server_name(frame, server->id);
-  if (has_moved_on(focus, request))
-    return server_name(frame, focus.server) + " has not taken it, so the client now asks " + name + ".";
-  if (server->process != Process::Running)
-    return name + (server->process == Process::Paused ? " is paused" : " is down") +
-           ", so the client waits.";
-  if (!focus.why.empty()) return Words(focus.why);
-  if (!is_leader(*server)) return name + " is not the leader.";
-  if (server->leads_minority) return name + " " + reach_in_words(frame, *server) + ".";
-  return request.read ? "" : "A leader appends each write to its log, and sends it to the followers.";
-}
-
 bool has_confirmed(const MemberView& leader, raft::NodeId id, raft::Index index) {
   const std::vector<raft::ProgressView>& all = leader.status.progress;
   return std::any_of(all.begin(), all.end(),
                      [&](const raft::ProgressView& one) { return one.id == id && one.match >= index; });
 }
 
-Words why_of_commit(const Focus& focus, const Frame& frame, const MemberView& leader) {
-  const Share copies = share_of(leader.status.conf_state,
-                                [&](raft::NodeId id) { return has_confirmed(leader, id, focus.index); });
-  if (!copies.decides() || !counts_majorities(frame)) return Words(focus.why);
-  return copies.of == 1 ? Words("It is the only voter, so its own copy is enough.")
-                        : in_words(copies) + " voters have confirmed it, and that is a majority.";
-}
-
-Words why_of_win(const Focus& focus, const Frame& frame, const MemberView& winner) {
-  if (Words old = old_leader_beside(frame, winner); !old.empty()) return old;
-  const auto won =
-      std::find_if(frame.leaders.rbegin(), frame.leaders.rend(), [&](const lab::LeaderTerm& one) {
-        return one.node == focus.server && one.term == focus.term && one.voters.any();
-      });
-  if (won == frame.leaders.rend() || !winner.status.conf_state.voters_outgoing.empty())
-    return Words(focus.why);
-  return "It has got " + in_words(Share{won->voters.count(), winner.status.conf_state.voters.size()}) +
-         " votes, and is the new leader.";
-}
-
-Caption caption_of_overwrite(const Focus& focus, const Frame& frame) {
-  const EntryView* lost = nullptr;
-  bool is_one = true;
-  bool was_committed = false;
-  raft::Term twin;  // of the entry that has taken its place, if both read the same
-  for (const MemberView& member : frame.members) {
-    if (!is_among_servers(focus.servers, member.id)) continue;
-    const std::vector<EntryView>& ghosts = member.past.ghosts;
-    if (lost == nullptr && !ghosts.empty()) lost = &ghosts.front();
-    is_one = is_one && ghosts.size() == 1 && ghosts.front().index == focus.index &&
-             same_entry(*lost, ghosts.front());
-    was_committed = was_committed || ghosts.empty() || ghosts.front().is_committed();
-    const EntryView* now = entry_at(member, focus.index);
-    if (is_one && now != nullptr && now->kind == lost->kind && now->text == lost->text) twin = now->term;
-  }
-  const Words index = digits(focus.index.value());
-  const Words where =
-      " overwritten on " + list_of_servers(frame, focus.servers) +
-      (is_one && !twin.is_zero() ? ", by " + name_of_entry(*lost) + " of term " + digits(twin.value()) + "."
-                                 : Words("."));
-  return {is_one && lost != nullptr ? name_of_entry(*lost) + " at index " + index + " is" + where
-                                    : "The log from index " + index + " on is" + where,
-          Words(was_committed ? "The" : "It was never committed, and the") + " leader of term " +
-              digits(focus.term.value()) + " has another entry there."};
-}
-
-Caption caption_of_violation(const Focus& focus, const Frame& frame) {
-  for (const ViolationView& one : frame.broken) {
-    if (one.event == focus.event)
-      return {Words("Violated: ") + one.property, Words(first_sentence(one.why))};
-  }
-  return {Words(focus.what)};
-}
-
-// Crosses on a healed link would seem to contradict the caption.
-bool loses_earlier_messages(const Frame& frame) {
-  return std::any_of(frame.messages.begin(), frame.messages.end(), [&](const MessageView& view) {
-    const LinkView* link = find_link(frame, view.message.from, view.message.to);
-    return view.link_cut && link != nullptr && !link->cut;
-  });
-}
-
 Caption words_of_focus(const Focus& focus, const Frame& frame) {
   using Kind = Focus::Kind;
-  const MemberView* server = find_member(frame, focus.server);
-  const RequestView* request = request_of(focus, frame);
   switch (focus.kind) {
     case Kind::None:
       return {Words(frame.scenario_title), Words(first_sentence(frame.scenario_description))};
     case Kind::State:
       return caption_of_state(frame);
-    case Kind::Repair:
-      return {server_name(frame, focus.server) + " brings " + list_of_servers(frame, focus.servers) +
-                  " up to date.",
-              "The leader finds where the logs match, and sends its entries from there."};
     case Kind::Load:
       return caption_of_load(frame);
     case Kind::Campaigns:
@@ -305,29 +221,17 @@ Caption words_of_focus(const Focus& focus, const Frame& frame) {
     case Kind::Churn:
       return {"Leaders keep changing: " + terms_since(focus, frame, ~ServerSet()),
               caption_of_state(frame).what};
-    case Kind::Action:
-      return {Words(focus.what), focus.server == raft::kNone && loses_earlier_messages(frame)
-                                     ? Words("Messages that were sent during the cut are still lost.")
-                                     : Words(focus.why)};
-    case Kind::Request:
-      return {Words(focus.what), request != nullptr ? why_of_request(focus, frame, *request) : Words()};
-    case Kind::Commit:
-      return {Words(focus.what), server != nullptr ? why_of_commit(focus, frame, *server) : Words()};
-    case Kind::Leader:
-      return {Words(focus.what), server != nullptr ? why_of_win(focus, frame, *server) : Words()};
-    case Kind::Overwrite:
-      return caption_of_overwrite(focus, frame);
-    case Kind::Violation:
-      return caption_of_violation(focus, frame);
     default:
-      break;
+      return {Words(focus.what), Words(focus.why)};
   }
-  ServerSet rivals = focus.servers;
-  rivals.reset(static_cast<std::size_t>(focus.server.value()));
-  if (rivals.none()) return {Words(focus.what), Words(focus.why)};
-  return {Words(focus.what), (rivals.count() == 1 ? "So does " : "So do ") +
-                                 list_of_servers(frame, rivals) +
-                                 (focus.is_pre_vote ? "." : ", and they compete for the same votes.")};
+}
+
+bool lags_behind(const MemberView& follower, const MemberView& leader) {
+  const raft::Index commit = leader.status.hard_state.commit;
+  const EntryView* own = entry_at(follower, commit);
+  const EntryView* wanted = entry_at(leader, commit);
+  return follower.status.last_index < commit ||
+         (own != nullptr && wanted != nullptr && own->term != wanted->term);
 }
 
 // Whether the message carries the request, or a copy of its entry, or confirms that.
@@ -341,8 +245,10 @@ bool serves_request(const Frame& frame, const RequestView& request, const Messag
   const MemberView* leader =
       asked != nullptr ? find_member(frame, asked->status.soft_state.leader) : nullptr;
   if (leader == nullptr) return false;
-  const auto entry = std::find_if(leader->entries.rbegin(), leader->entries.rend(),
-                                  [&](const EntryView& one) { return request.text.ends_with(one.text); });
+  const auto entry =
+      std::find_if(leader->entries.rbegin(), leader->entries.rend(), [&](const EntryView& one) {
+        return one.client == request.client || sim::are_attempts_of_one_request(one.client, request.client);
+      });
   const raft::Index index = entry != leader->entries.rend() ? entry->index : leader->status.last_index;
   if (entry == leader->entries.rend() && request.written) return false;
   return m.type == Type::MsgAppResp
@@ -351,15 +257,6 @@ bool serves_request(const Frame& frame, const RequestView& request, const Messag
 }
 
 }  // namespace
-
-bool lags_behind(const MemberView& follower, const MemberView& leader) {
-  const raft::Index commit = leader.status.hard_state.commit;
-  const EntryView* own = entry_at(follower, commit);
-  const EntryView* wanted = entry_at(leader, commit);
-  return follower.process == Process::Running &&
-         (follower.status.last_index < commit ||
-          (own != nullptr && wanted != nullptr && own->term != wanted->term));
-}
 
 bool is_current(const Focus& focus, const Frame& frame) {
   using Kind = Focus::Kind;
@@ -371,9 +268,13 @@ bool is_current(const Focus& focus, const Frame& frame) {
            reaches(frame, server->id, one.id);
   };
   switch (focus.kind) {
-    case Kind::Repair:
+    case Kind::CatchUp:
       return leads && servers_where(frame, is_repaired).any();
+    case Kind::Restart:
+      return server == nullptr || server->process == Process::Crashed ||
+             (server->status.hard_state.term == focus.term && server->status.last_index == focus.index);
     case Kind::Request:
+      return request != nullptr && request->open && request->node == focus.server;
     case Kind::Retry:
       return request != nullptr && request->open;
     case Kind::Campaigns:
@@ -396,18 +297,12 @@ bool is_current(const Focus& focus, const Frame& frame) {
 
 Caption caption_of(const Focus& focus, const Frame& frame) {
   Caption caption = words_of_focus(focus, frame);
-  if (Words why = why_term_stays(focus, frame); !why.empty()) caption.why = std::move(why);
-  if (!focus.also.empty()) caption.why = Words(focus.also);
   caption.citation = focus.citation;
-  if (focus.kind >= Focus::Kind::StaleRead) caption.tone = Caption::Tone::Harm;
-  // The story's own sentences may have numbers, such as a restarted server's term, that the next message changes.
-  const bool is_of_story = focus.kind == Focus::Kind::Action || focus.kind == Focus::Kind::Other ||
-                           focus.kind == Focus::Kind::Storage;
-  const bool is_past =
-      traits_of(focus.kind).lasts == FocusKind::Lasts::Moment && !is_recent(frame, focus.time_us);
-  const RequestView* request = request_of(focus, frame);
-  if (is_of_story || is_past || !is_current(focus, frame) ||
-      (request != nullptr && has_moved_on(focus, *request)))
+  const FocusKind& traits = traits_of(focus.kind);
+  if (traits.group == FocusKind::Group::Harm) caption.tone = Caption::Tone::Harm;
+  const bool is_awaited = frame.clock && frame.clock->waits;
+  if ((traits.lasts == FocusKind::Lasts::Moment && !is_awaited && !is_recent(frame, focus.time_us)) ||
+      !is_current(focus, frame))
     caption.when = time_ago(frame, focus.time_us);
   return caption;
 }
@@ -423,6 +318,7 @@ bool names_message(const Focus& focus, const Frame& frame, const MessageView& vi
   if (frame.clock && !is_first &&
       static_cast<double>(view.deliver_us - view.sent_us) < kShortestFlightS * 1e6 * frame.clock->speed)
     return false;
+  if (m.type == Type::MsgSnap) return true;  // whatever the caption says, a snapshot travels as a block
   const bool is_reply = raft::is_response(m.type);
   const bool is_ballot = m.type == Type::MsgVote || m.type == Type::MsgVoteResp;
   const raft::NodeId asker = is_reply ? m.to : m.from;
@@ -433,7 +329,7 @@ bool names_message(const Focus& focus, const Frame& frame, const MessageView& vi
     case Kind::State:
       if (leader == nullptr) return is_ballot && is_among_servers(latest_candidates(frame), asker);
       return asker == leader->id && is_routine(view) != is_replicating(*leader);
-    case Kind::Repair:
+    case Kind::CatchUp:
       return asker == focus.server && is_among_servers(focus.servers, asked) && !is_routine(view);
     case Kind::Request:
     case Kind::Retry:
@@ -446,8 +342,6 @@ bool names_message(const Focus& focus, const Frame& frame, const MessageView& vi
     case Kind::Election:
       return is_among_servers(focus.servers, asker) &&
              (focus.is_pre_vote ? m.type == Type::MsgPreVote || m.type == Type::MsgPreVoteResp : is_ballot);
-    case Kind::SnapshotSent:
-      return asker == focus.server && m.type == Type::MsgSnap;
     case Kind::Other:
       return asker == focus.server && m.type == Type::MsgTimeoutNow;
     default:

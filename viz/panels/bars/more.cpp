@@ -6,6 +6,7 @@
 
 #include "viz/actions/controls.h"
 #include "viz/actions/exports.h"
+#include "viz/actions/suggestions.h"
 #include "viz/panels/panels.h"
 
 namespace raftarium::viz {
@@ -44,6 +45,8 @@ struct TopMenu {
 
   void add_more() {
     if (ui.find_region("course") == nullptr) add("course");
+    if (ui.find_region("controls") == nullptr)
+      add("controls", selection.all_controls ? "Fewer controls" : nullptr);
     if (chrome.file_menu.is_offered && ui.find_region("file") == nullptr)
       rows.push_back({"file", "File …", "", "", "", "", Opens{"file"}});
     if (ui.find_region("ask_raft") == nullptr) add("ask_raft");
@@ -85,6 +88,10 @@ struct TopMenu {
     for (const char* name : {"other_run", "keep_a", "keep_b"}) add(name);
   }
 
+  void add_mechanisms() {
+    for (const Mechanism& one : kMechanisms) add(one.control);
+  }
+
   // Opens below the button of the same name.
   void draw(const char* name, void (TopMenu::*add_rows)()) {
     const bool asked = selection.open_popup == name;
@@ -97,6 +104,7 @@ struct TopMenu {
     const Rect* from = ui.find_region(name);
     if (from == nullptr) from = ui.find_region("more");
     Vec2 at = from != nullptr ? Vec2{from->right() - size.x, from->bottom() + 6} : Vec2{};
+    if (from != nullptr && from == ui.find_region("see")) at.y = beside_button(*from, size).y;
     if (from != nullptr && from == ui.find_region("file")) at.x = from->x;
     if (!ui.open_popup(name, asked, at, size)) return;
     const Vec2 corner = vec(ImGui::GetCursorScreenPos());
@@ -127,6 +135,7 @@ void draw_top_menus(const Frame& frame, const Chrome& chrome, Selection& selecti
   menu.draw("file", &TopMenu::add_files);
   menu.draw("more", &TopMenu::add_more);
   menu.draw("share", &TopMenu::add_sharing);
+  menu.draw("see", &TopMenu::add_mechanisms);
   menu.draw("views", &TopMenu::add_views);
 }
 

@@ -81,29 +81,44 @@ struct TopBar {
     const bool in_words = width >= 1100;
     const auto style = ui.narrow() ? Button::Style::Ghost : Button::Style::Plain;
     if (press({"more", "", text::kMore, "", Icon::More, style}, "More")) selection.open_popup = "more";
-    if (width >= 600) {
-      offer("theme", Icon::Theme, false, true, ui.theme().dark ? text::kToLight : text::kToDark);
-      offer("help", Icon::Help, false);
-    }
     if (width >= 600 && (chrome.can_share || chrome.can_export) &&
         press({"share", in_words ? "Share" : "", "Links, files and images.", "", Icon::Share, style},
               "Share"))
       selection.open_popup = "share";
+    const bool has_few = selection.guide.has_few_controls;
+    const bool has_switch = chrome.can_hide_controls && width >= (has_few ? 700 : 1100);
+    if (has_switch) draw_controls_switch();
     // A lesson usually has no side panel, and so no tabs for the rules and the code. The other buttons make room.
     const bool has_tabs = in_words && selection.guide.is_lesson() && is_about_runs(chrome.view);
     // A phone has no room for both, and seldom anything to redo.
-    const bool has_redo = width >= 600 || chrome.can_redo;
-    if (has_redo) offer("redo", Icon::Redo, in_words && !has_tabs, chrome.can_redo);
-    offer("undo", Icon::Undo, in_words && !has_tabs, chrome.can_undo);
+    const bool has_redo = (width >= 600 && !has_few) || chrome.can_redo;
+    if (width >= 600 || !has_redo) {
+      if (draw_ask_button(ui, row.cut_right(in_words && !has_tabs ? kAskButtonWidth : row.h), "ask_raft"))
+        selection.open_popup = "ask_raft";
+      row.cut_right(ui.narrow() ? 0 : 6);
+    }
+    // They come last, so that no other button moves when they appear. Undo keeps its place when Redo joins it.
+    const bool spells = in_words && !has_tabs && (has_few || !has_switch || width >= 1400);
+    if (has_redo && !has_few) offer("redo", Icon::Redo, spells, chrome.can_redo);
+    if (!has_few || chrome.can_undo || chrome.can_redo) offer("undo", Icon::Undo, spells, chrome.can_undo);
+    if (has_redo && has_few) offer("redo", Icon::Redo, spells);
     // The last step of the tour needs the room for the views.
     if (has_tabs && !chrome.can_show(View::Logs)) {
       toggle("lesson_code", Tab::Code, "Show or hide the source code that has just decided.");
       toggle("lesson_rules", Tab::Rules, "Show or hide the rules of Raft, with their values.");
     }
-    if (width < 600 && has_redo) return;
-    if (draw_ask_button(ui, row.cut_right(in_words && !has_tabs ? kAskButtonWidth : row.h), "ask_raft"))
-      selection.open_popup = "ask_raft";
-    row.cut_right(ui.narrow() ? 0 : 6);
+    if (width < 600 || has_few) return;
+    offer("theme", Icon::Theme, false, true, ui.theme().dark ? text::kToLight : text::kToDark);
+    offer("help", Icon::Help, false);
+  }
+
+  void draw_controls_switch() {
+    const Control& control = control_named("controls");
+    if (press({control.name, control.words(), control.tooltip, ""}, control.words()))
+      perform(control, frame, selection, commands);
+    ui.listed().on = selection.all_controls;
+    if (selection.all_controls)
+      outline(ui.list(), *ui.find_region(control.name), ink(ui.theme().accent), kCorner, 1.5F);
   }
 
   void draw_course_link() {
@@ -204,6 +219,7 @@ struct TopBar {
   void draw_middle(bool has_transport) {
     if (has_transport)
       draw_transport(frame, chrome, selection, commands, ui, row.cut_right(kTransportWidth + 12));
+    if (selection.guide.has_few_controls) return;
     const bool is_led = chrome.card && !chrome.can_show(View::Logs);
     if (is_led && (selection.guide.plain || ui.narrow()) && chrome.view == View::Watch) return;
     // A lesson's title matters more than the views.
@@ -302,9 +318,10 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
   bar.draw_buttons();
   bar.draw_middle(!layout.narrow && chrome.plays && layout.transport.empty() && layout.step_bar.empty());
   const Words count = digits(frame.members.size()) + (frame.members.size() == 1 ? " server" : " servers");
-  const Words detail = selection.guide.plain ? count : count + ", seed " + digits(frame.seed);
-  if (draw_picker(ui, bar.row.cut_left(std::min(bar.row.w, 420.0F)), "scenarios", frame.scenario_title,
-                  detail, text::kScenario))
+  const Words detail = selection.guide.basics() ? count : count + ", seed " + digits(frame.seed);
+  if (draw_picker(ui,
+                  bar.row.cut_left(std::min(bar.row.w, selection.guide.has_few_controls ? 340.0F : 420.0F)),
+                  "scenarios", frame.scenario_title, detail, text::kScenario))
     selection.open_popup = "gallery";
 }
 

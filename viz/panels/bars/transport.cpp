@@ -10,37 +10,36 @@
 namespace raftarium::viz {
 namespace {
 
-// `drop`: px from the button's middle down to its label.
-void draw_speed_button(const Chrome& chrome, Selection& selection, Ui& ui, const Rect& area,
-                       float drop = 0) {
+void draw_speed_button(const Chrome& chrome, Selection& selection, Ui& ui, const Rect& area) {
+  const bool is_slowed = chrome.playing && chrome.speed != kAutoSpeed &&
+                         chrome.factor < kSpeeds.at(static_cast<std::size_t>(chrome.speed)).factor;
+  const std::string_view name = is_slowed ? "slowed" : speed_name(chrome.speed);
   if (ui.button(area, {"speed", "", text::kSpeed, "[ slower   ] faster", Icon::None,
                        ui.narrow() ? Button::Style::Plain : Button::Style::Ghost}))
     selection.open_popup = "speed";
   ui.call(Words("Speed and automatic pauses: ") + speed_name(chrome.speed));
   const Pen pen = ui.mono(type::kSmall, ui.narrow() ? ui.theme().text : ui.theme().muted);
-  const float width = text_width(pen, speed_name(chrome.speed));
-  const Vec2 at{ui.narrow() ? area.center().x - width / 2 - 7 : area.x + 6, area.center().y + drop};
-  draw_text(ui.list(), pen, at, speed_name(chrome.speed));
+  const float width = text_width(pen, name);
+  const Vec2 at{ui.narrow() ? area.center().x - width / 2 - 7 : area.x + 6, area.center().y};
+  draw_text(ui.list(), pen, at, name);
   draw_icon(ui.list(), Icon::Chevron, at + Vec2{width + 9, 0}, 4.5F, pen.color);
   if ((chrome.breakpoints & ~kStopAtMoment) != 0)  // time will stop at a breakpoint
     ui.list()->AddCircleFilled({area.right() - 6, area.y + 6}, 3.5F, ink(ui.theme().accent), 16);
 }
 
-// Play is blue only if no card offers the next thing to do.
-bool offers_next_thing(const Card& card) {
-  if (card.shape != Card::Shape::Suggestions)
-    return !card.button.empty() || !card.measure.empty() || card.still;
-  return std::any_of(card.suggestions.begin(), card.suggestions.end(),
-                     [](const Card::Suggestion& one) { return !one.is_tried; });
+// Play is blue only if nothing else offers the next thing to do.
+bool offers_next_thing(const Chrome& chrome) {
+  if (!chrome.card) return chrome.can_hide_controls && chrome.playing;
+  return !chrome.card->button.empty() || !chrome.card->measure.empty() || chrome.card->still;
 }
 
 }  // namespace
 
 void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selection, CommandSink& commands,
-                    Ui& ui, const Rect& area, bool needs_clock) {
+                    Ui& ui, const Rect& area) {
   const float height = ui.narrow() ? kTouchTarget : area.h >= 60 ? 34 : 30;
   Rect row = area.inset(0, (area.h - height) / 2);
-  const bool is_led = selection.guide.is_lesson() || (chrome.card && offers_next_thing(*chrome.card));
+  const bool is_led = selection.guide.is_lesson() || offers_next_thing(chrome);
   // `tip` replaces the control's tooltip if it depends on the state.
   const auto press = [&](std::string_view name, Icon icon, std::string_view tip = {}) {
     const Control& control = control_named(name);
@@ -59,20 +58,14 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
     ui.call(name != "play" ? control.label : chrome.playing ? "Pause time" : "Play time");
   };
   // Small windows leave out the buttons to the start and the end. The timeline and the palette have them too.
-  if (!ui.narrow() || area.w >= 270) press("start", Icon::ToStart);
+  const bool has_ends = !selection.guide.has_few_controls;
+  if (!has_ends && !ui.narrow()) row.cut_left(28);  // so that the others stay in place
+  if (has_ends && (!ui.narrow() || area.w >= 270)) press("start", Icon::ToStart);
   press("back", Icon::Back);
   press("play", chrome.playing ? Icon::Pause : Icon::Play, chrome.playing ? text::kPause : text::kPlay);
   press("step", Icon::Step);
-  if (!ui.narrow() || area.w >= 330) press("end", Icon::ToEnd);
-  if (ui.narrow()) {
-    Rect speed = row.cut_right(std::min(row.w, 110.0F));
-    draw_speed_button(chrome, selection, ui, speed, needs_clock ? 9 : 0);
-    if (!needs_clock) return;
-    const Rect time = speed.cut_top(26);
-    draw_text(ui.list(), ui.mono(type::kSmall, ui.theme().text), time.center(),
-              text::seconds(frame.time_us) + " s", Align::Center);
-    return ui.region("time", time);
-  }
+  if (has_ends && (!ui.narrow() || area.w >= 330)) press("end", Icon::ToEnd);
+  if (ui.narrow()) return draw_speed_button(chrome, selection, ui, row.cut_right(std::min(row.w, 110.0F)));
   const Rect time{row.x + 6, area.center().y - 18, 80, 17};
   draw_text(ui.list(), ui.mono(type::kBody, ui.theme().text), {time.x, time.center().y + 1},
             text::seconds(frame.time_us) + " s");

@@ -380,7 +380,6 @@ void draw_tick(ImDrawList* list, Vec2 at, ImU32 color) {
 
 float card_height(const Card& card, Ui& ui, bool narrow, float width, bool has_buttons) {
   if (card.shape == Card::Shape::Step) return 0;  // the layout decides
-  if (card.shape == Card::Shape::Suggestions) return height_of_suggestions(card, ui, narrow, width);
   const float room = width - 2 * kMargin;
   Prose& prose = ui.kept<CardProse>();
   prose.lay_out(card.id, paragraphs_of(card, narrow), ui, size_of_card_text(narrow), room);
@@ -392,7 +391,6 @@ float card_height(const Card& card, Ui& ui, bool narrow, float width, bool has_b
 
 void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area, bool has_buttons,
                bool has_title) {
-  if (card.shape == Card::Shape::Suggestions) return draw_suggestions(card, commands, ui, area);
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
   const Rgb ground =

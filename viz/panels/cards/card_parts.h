@@ -13,10 +13,6 @@ const char* words_of(Card::Choice::Mark mark);
 
 void draw_tick(ImDrawList* list, Vec2 at, ImU32 color);
 
-// The whole card, if its shape is Suggestions.
-float height_of_suggestions(const Card& card, Ui& ui, bool narrow, float width);
-void draw_suggestions(const Card& card, CommandSink& commands, Ui& ui, const Rect& area);
-
 // From the right end of `row`.
 void draw_dots(const Card& card, Ui& ui, const Rect& row);
 

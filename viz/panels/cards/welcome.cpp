@@ -124,7 +124,7 @@ void draw_welcome(const Frame& frame, const Chrome& chrome, Selection& selection
   ui.begin_area(Area::Transport);
   draw_welcome_caption(chrome, commands, ui, rest.cut_bottom(rest.h > 480 ? 72 : 60).inset(12, 0));
   ui.begin_area(Area::Stage);
-  draw_stage(frame, selection, commands, ui, rest);
+  draw_stage(frame, selection, commands, ui, rest, {.aligns_logs = false});
   draw_notice(chrome, ui, rest);
   // A click on a server asks for the inspector. The keyboard's focus selects servers too, but only passes by.
   if (ImGui::IsMouseReleased(ImGuiMouseButton_Left) && selection.subject() != Subject{} &&

@@ -324,41 +324,51 @@ void draw_acts(const Frame& frame, const MemberView& member, Selection& selectio
        {"act.disk", "Disk …", text::kDiskMenu, MenuPage::Disk},
        {"act.clock", "Clock, process …", text::kClockMenu, MenuPage::Clock},
        {"act.members", "Membership …", text::kMembersMenu, MenuPage::Members}}};
-  // Every action keeps its place. The pairs that undo each other share one.
-  Passing<Act> acts;
-  Passing<float> widths;
-  const auto measure = [&](const char* label) {
-    widths.push_back(std::max(56.0F, ui.button_width(label) - (ui.narrow() ? 4.0F : 15.0F)));
-  };
-  for (const Act act : {member.process == Process::Crashed ? Act::Restart : Act::Crash,
-                        member.process == Process::Paused ? Act::Resume : Act::Pause, Act::Isolate,
-                        Act::Timeout, Act::Transfer, Act::Propose}) {
-    if (!selection.offers(command_for(frame, act, member.id).kind)) continue;
-    acts.push_back(act);
-    measure(act == Act::Crash ? "Restart" : act == Act::Pause ? "Resume" : control_of(act).words());
-  }
-  const std::span<const Page> pages(kPages.data(), selection.guide.plain ? 0 : kPages.size());
-  for (const Page& page : pages) measure(page.label);
-  if (widths.empty()) return;
-  const Passing<Rect> places =
-      justified(widths, {sheet.area.x, sheet.y + 4, sheet.area.w, ui.narrow() ? kTouchTarget : 28});
-  auto place = places.begin();
   const Passing<Act> possible = acts_for(member);
-  for (const Act act : acts) {
-    const Control& control = control_of(act);
-    const auto style = act == Act::Crash ? Button::Style::Danger : Button::Style::Plain;
-    const bool enabled = std::find(possible.begin(), possible.end(), act) != possible.end();
-    if (ui.button(*place++, {Words("act.") + control.name, control.words(), control.tooltip, control.key,
-                             Icon::None, style, enabled}))
-      commands.act(command_for(frame, act, member.id));
-  }
-  for (const Page& page : pages) {
-    const bool enabled = page.page != MenuPage::Ask || member.process != Process::Crashed;
-    const Rect button = *place++;
-    if (ui.button(button, {page.name, page.label, page.tip, "", Icon::None, Button::Style::Plain, enabled}))
-      selection.ask_for_menu(page.page, member.id, {button.x, button.bottom() + 4});
-  }
-  sheet.y = places.back().bottom() + 10;
+  // Every action keeps its place. The pairs that undo each other share one.
+  const auto draw_row = [&](std::initializer_list<Act> wanted, std::span<const Page> pages,
+                            bool is_on_stage) {
+    Passing<Act> acts;
+    Passing<float> widths;
+    const auto measure = [&](const char* label) {
+      widths.push_back(std::max(56.0F, ui.button_width(label) - (ui.narrow() ? 4.0F : 15.0F)));
+    };
+    for (const Act act : wanted) {
+      if (!selection.offers(command_for(frame, act, member.id).kind)) continue;
+      acts.push_back(act);
+      measure(act == Act::Crash ? "Restart" : act == Act::Pause ? "Resume" : control_of(act).words());
+    }
+    for (const Page& page : pages) measure(page.label);
+    if (widths.empty()) return;
+    const Passing<Rect> places =
+        justified(widths, {sheet.area.x, sheet.y + 4, sheet.area.w, ui.narrow() ? kTouchTarget : 28});
+    sheet.y = places.back().bottom();
+    if (is_on_stage)
+      return draw_text(ui.list(), ui.regular(type::kSmall, ui.theme().muted),
+                       {sheet.area.x, places.front().center().y}, "The main actions are on the stage.");
+    auto place = places.begin();
+    for (const Act act : acts) {
+      const Control& control = control_of(act);
+      const auto style = act == Act::Crash ? Button::Style::Danger : Button::Style::Plain;
+      const bool enabled = std::find(possible.begin(), possible.end(), act) != possible.end();
+      if (ui.button(*place++, {Words("act.") + control.name, control.words(), control.tooltip, control.key,
+                               Icon::None, style, enabled}))
+        commands.act(command_for(frame, act, member.id));
+    }
+    for (const Page& page : pages) {
+      const bool enabled = page.page != MenuPage::Ask || member.process != Process::Crashed;
+      const Rect button = *place++;
+      if (ui.button(button,
+                    {page.name, page.label, page.tip, "", Icon::None, Button::Style::Plain, enabled}))
+        selection.ask_for_menu(page.page, member.id, {button.x, button.bottom() + 4});
+    }
+  };
+  draw_row({member.process == Process::Crashed ? Act::Restart : Act::Crash, Act::Isolate, Act::Timeout,
+            Act::Propose},
+           {}, !selection.guide.leads() && ui.find_region("offer.more") != nullptr);
+  draw_row({member.process == Process::Paused ? Act::Resume : Act::Pause, Act::Transfer},
+           std::span(kPages).first(selection.guide.plain ? 0 : kPages.size()), false);
+  sheet.y += 10;
 }
 
 }  // namespace

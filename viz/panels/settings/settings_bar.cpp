@@ -144,8 +144,14 @@ const Chips& chips_of(const SettingsRoom& room) {
   chips.is_of_table = room.is_of_table;
   for (const std::string& name : room.access.names) {
     if (const lab::SettingInfo* info = lab::setting_named(name))
-      chips.all.push_back(chip_of(*info, info->label, chips));
+      chips.all.push_back(info->kind == lab::SettingInfo::Kind::Rule &&
+                                  room.access.kind == SettingsAccess::Kind::All &&
+                                  chips.cluster->changed_rules != nullptr
+                              ? chip_of_rules(chips)
+                              : chip_of(*info, info->label, chips));
   }
+  chips.main = std::min<std::size_t>(chips.all.size(), chips.narrow ? 4 : SIZE_MAX);
+  if (room.access.kind == SettingsAccess::Kind::All && !room.access.names.empty()) return chips;
   const bool has_bugs = chips.cluster->bugs.any() || (other && other->bugs.any());
   const bool has_rules =
       room.access.kind == SettingsAccess::Kind::All && !room.is_of_table &&

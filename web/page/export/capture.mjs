@@ -54,7 +54,7 @@ function fieldsFor(choices, nowUs) {
     at: ['Time (s)', seconds(nowUs)],
     from: ['From (s)', seconds(Math.max(0, nowUs - usualUs))],
     to: ['To (s)', seconds(Math.max(nowUs, usualUs))],
-    speed: ['Speed', select(choices.speed, 0.2)],
+    speed: ['Speed', select(choices.speed, 0)],
   };
 }
 
