@@ -66,6 +66,13 @@ std::string scenario(const Load& load) {
   return json + "]}";
 }
 
+// All controls are the most work for a frame, and the only screen that releases up to 0.9.0 have.
+viz::Host host_with_all_controls() {
+  viz::Host host;
+  host.kept = [](const std::string& name) { return name == viz::kControlsKey ? "all" : ""; };
+  return host;
+}
+
 void accept_textures() {
   for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
     if (texture->Status == ImTextureStatus_WantCreate || texture->Status == ImTextureStatus_WantUpdates) {
@@ -215,7 +222,7 @@ void measure_load(const Load& load, bench::Goal goal, bench::Report& report, int
   if (std::none_of(kTabs.begin(), kTabs.end(), wanted) && !report.wants(what)) return;
   const Context context;
   {
-    viz::App app(viz::Host{});
+    viz::App app(host_with_all_controls());
     if (auto status = app.open_text("load.json", scenario(load)); !status) {
       std::cerr << "bench viz: " << status.error().message << '\n';
       std::exit(2);
@@ -254,7 +261,7 @@ void measure_change(const char* name, bench::Report& report) {
   const std::string metric = std::string("a changed setting at 10 s, ") + name;
   if (!report.wants(metric)) return;
   const Context context;
-  viz::App app(viz::Host{});
+  viz::App app(host_with_all_controls());
   open_at(app, name, kAtUs);
   int seed = 100;
   const auto on_screen = [&] {
@@ -282,7 +289,7 @@ void measure_comparison(bench::Report& report) {
   const std::string metric = "a picture of two runs";
   if (!report.wants(metric)) return;
   const Context context;
-  viz::App app(viz::Host{});
+  viz::App app(host_with_all_controls());
   const auto playing_ms = [&](bool compares) {
     constexpr int kPictures = 600;
     open_at(app, "disruptive_returner", 0);
@@ -306,7 +313,7 @@ void measure_first_search(const std::string& metric, const char* button, const s
                           bench::Report& report) {
   if (!report.wants(metric)) return;
   const Context context;
-  viz::App app(viz::Host{});
+  viz::App app(host_with_all_controls());
   open_at(app, "split_brain", 2'800'000);
   search::discard_index();
   const auto now_ms = [] {
@@ -346,7 +353,7 @@ void measure_search(bench::Report& report, int repeats) {
   const std::string metric = "a keystroke in the search";
   if (!report.wants(metric)) return;
   const Context context;
-  viz::App app(viz::Host{});
+  viz::App app(host_with_all_controls());
   open_at(app, "split_brain", 2'800'000);
   search::prepare();
   const auto keystrokes_ms = [&] {

@@ -127,7 +127,7 @@ async function visit() {
 
 async function experiment() {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
-  const lab = await new Lab(await context.newPage(), site.url).open('?scenario=first_election&paused');
+  const lab = await new Lab(await context.newPage(), site.url).open('?scenario=first_election&paused&controls=all');
   await browserAtRest();
   await lab.click('view.measure');
   await lab.page.locator('#figures').waitFor({ state: 'attached' });
