@@ -205,7 +205,11 @@ std::string prospect_of(const sim::World& world, const sim::Request& request) {
     return who + (asks ? " is not the leader, so it needs a leader's commit index first."
                        : " is not the leader.");
   }
-  if (!request.is_read()) return "A leader appends each write to its log, and sends it to the followers.";
+  if (!request.is_read()) {
+    return core.status().lead_transferee == raft::kNone
+               ? "A leader appends each write to its log, and sends it to the followers."
+               : "";
+  }
   if (!follows_raft(world)) return "";
   if (core.term_of(core.commit()).term != core.term())
     return who + " has committed nothing in its term, so the read waits for its first commit (§8).";

@@ -21,8 +21,40 @@ bool has_entry(const raft::RawNode& core, raft::EntryId entry) {
   return entry.index <= core.last_index() && core.term_of(entry.index).term == entry.term;
 }
 
-bool lacks_committed_entry(const raft::RawNode& follower, const raft::RawNode& leader) {
-  return !has_entry(follower, {leader.term_of(leader.commit()).term, leader.commit()});
+struct Committed {
+  raft::EntryId last;
+  bool is_complete =
+      true;  // false if committed entries were lost, so that `last` is only the leader's view
+};
+
+// The last committed entry may lie beyond the leader's commit index: a new leader does not know all that its
+// predecessor has committed.
+Committed committed_at(const sim::World& world, const raft::RawNode& leader) {
+  const auto entry_at = [](const raft::RawNode& core, raft::Index index) {
+    return raft::EntryId{core.term_of(index).term, index};
+  };
+  raft::EntryId last = entry_at(leader, leader.commit());
+  for (NodeId node(1); node.value() <= world.config().members; ++node) {
+    const member::Member& member = world.member(node);
+    if (member.running() && member.node().commit() > last.index)
+      last = entry_at(member.node(), member.node().commit());
+  }
+  // The members that knew of an entry's commit may be down.
+  while (const auto term = world.checkers().committed_term(last.index + 1)) last = {*term, last.index + 1};
+  if (world.violations().empty() && has_entry(leader, last)) return {last};
+  return {entry_at(leader, leader.commit()), false};
+}
+
+// Whether the member has been a follower in the leader's term. After a crash, only the leader can tell.
+bool has_followed(const sim::World& world, NodeId node, NodeId leader) {
+  const raft::Status status = world.member(leader).status();
+  const member::Member& member = world.member(node);
+  if (member.running() && member.node().leader() == leader &&
+      member.node().term() == status.hard_state.term)
+    return true;
+  return std::any_of(status.progress.begin(), status.progress.end(), [&](const raft::ProgressView& peer) {
+    return peer.id == node && (!peer.match.is_zero() || (peer.recent_active && !member.running()));
+  });
 }
 
 StoryLine recovery_line(const sim::World& world, Topic topic, NodeId node, Told told, raft::Rule rule) {
@@ -51,7 +83,8 @@ std::optional<StoryLine> about_catch_up(const sim::World& world, const raft::Mes
       std::find_if(message.entries.begin(), message.entries.end(), [&](const raft::Entry& one) {
         return !has_entry(follower, {one.term, one.index});
       });
-  if (first == message.entries.end() || first->index > leader.commit()) return std::nullopt;
+  if (first == message.entries.end() || first->index > committed_at(world, leader).last.index)
+    return std::nullopt;
   const raft::Index last = message.entries.back().index;
   const bool is_one = first->index == last;
   Told told{text(world.name(message.from), " sends ", world.name(message.to), " ",
@@ -83,9 +116,11 @@ void Recoveries::note(const sim::World& world, const Memory& memory, const sim::
   using Kind = sim::Event::Kind;
   using RaftKind = raft::Event::Kind;
   const auto is = [&](RaftKind kind) { return event.kind == Kind::Raft && event.raft.kind == kind; };
-  const raft::Term term = leader == raft::kNone ? raft::Term() : world.member(leader).node().term();
   const auto absence_of = [&](NodeId node) -> Absence& {
-    return absences_.try_emplace(node, Absence{term}).first->second;
+    const auto [at, is_new] = absences_.try_emplace(node);
+    if (is_new && leader != raft::kNone && has_followed(world, node, leader))
+      at->second.term = world.member(leader).node().term();
+    return at->second;
   };
   if (event.kind == Kind::Acted || event.kind == Kind::StorageFailed || is(RaftKind::BecameLeader)) {
     for (NodeId node(1); node.value() <= world.config().members; ++node) {
@@ -97,8 +132,11 @@ void Recoveries::note(const sim::World& world, const Memory& memory, const sim::
     }
   }
   if (is(RaftKind::LogTruncated)) absence_of(event.node).is_overwritten = true;
-  if (is(RaftKind::BecamePreCandidate) && absences_.contains(event.node))
-    absence_of(event.node).has_pre_voted = true;
+  if ((is(RaftKind::BecamePreCandidate) || is(RaftKind::BecameCandidate)) && absences_.contains(event.node))
+    absence_of(event.node).has_pre_voted = is(RaftKind::BecamePreCandidate);
+  if (is(RaftKind::BecameLeader)) {
+    for (auto& [node, absence] : absences_) absence.has_pre_voted = false;
+  }
   // Reordered messages are rejected too, but only a follower that has confirmed nothing is news.
   if (is(RaftKind::ProbeBack) && event.node == leader &&
       world.member(leader).node().match(event.raft.peer).value_or(raft::Index()).is_zero())
@@ -113,7 +151,8 @@ bool Recoveries::follow(const sim::World& world, NodeId leader, NodeId follower,
   if (world.process(follower) != sim::ProcessState::Running || !delivers(world, leader, follower))
     return false;
   const raft::RawNode& core = world.member(leader).node();
-  const bool lags = lacks_committed_entry(world.member(follower).node(), core);
+  const Committed committed = committed_at(world, core);
+  const bool lags = !has_entry(world.member(follower).node(), committed.last);
   absence.has_lagged = absence.has_lagged || lags;
   for (auto at = world.flights().begin(); lags && !absence.is_catch_up_told && at != world.flights().end();
        ++at) {
@@ -132,21 +171,25 @@ bool Recoveries::follow(const sim::World& world, NodeId leader, NodeId follower,
     lines.push_back(
         recovery_line(world, Topic::CaughtUp, follower, {std::move(what), std::move(why)}, rule));
   };
-  const bool is_same_leader = absence.term == core.term();
   const std::string follows =
-      text(who, " follows ", world.name(leader), is_same_leader ? " again." : " now.");
-  if (std::exchange(absence.has_pre_voted, false) && is_same_leader) {
+      text(who, " follows ", world.name(leader), absence.term == core.term() ? " again." : " now.");
+  if (std::exchange(absence.has_pre_voted, false) &&
+      !world.config().bugs.contains(raft::Bug::PreVoteRaisesTerm)) {
     tell(follows, text("Its pre-votes have raised no term, so ", world.name(leader), " stays the leader."),
          raft::Rule::PreVote);
     absence.has_left = false;
   }
   if (lags) return false;
-  if (absence.has_lagged || (absence.is_overwritten && !core.commit().is_zero())) {
+  if ((absence.has_lagged || absence.is_overwritten) && !committed.last.index.is_zero()) {
     tell(absence.is_overwritten ? text(who, "'s log is repaired.") : text(who, " has caught up."),
-         text("It has every committed entry now, through index ", core.commit(), "."),
+         text(committed.is_complete
+                  ? "It has every committed entry now"
+                  : "It has every entry that " + world.name(leader) + " knows to be committed",
+              ", through index ", committed.last.index, "."),
          raft::Rule::SendEntries);
   } else if (absence.has_left && !absence.is_overwritten) {
-    tell(follows, "It has missed no committed entry.", raft::Rule::SendEntries);
+    tell(follows, committed.is_complete ? "It has missed no committed entry." : "",
+         raft::Rule::SendEntries);
   }
   return true;
 }

@@ -20,11 +20,11 @@ class Recoveries {
  private:
   // Of a follower that was down, paused or cut off, or whose log differed from the leader's.
   struct Absence {
-    raft::Term term;              // of the leader when it began; 0 if there was none
+    raft::Term term;              // of the leader that it followed when it began, or else 0
     bool has_left = false;        // false if only its log differed
     bool has_lagged = false;      // it has lacked a committed entry since
     bool is_overwritten = false;  // its log
-    bool has_pre_voted = false;   // and its return is not told yet
+    bool has_pre_voted = false;   // in vain since the last election, and that is not told yet
     bool is_catch_up_told = false;
   };
 

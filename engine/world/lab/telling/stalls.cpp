@@ -105,6 +105,8 @@ void Stalls::look(const sim::World& world, std::vector<StoryLine>& lines) {
       Line line = about_missing_majority(world);
       if (!std::exchange(lacks_majority_, line.has_value()) && line) tell(std::move(*line), {});
     }
+    // The winner may have crashed or been paused since, and the other candidates need not know of it.
+    if (is(RaftKind::BecameLeader)) undecided_ = std::max(undecided_, event.raft.term);
     const bool is_vote =
         is(RaftKind::BecameCandidate) || is(RaftKind::VoteCast) || is(RaftKind::VoteRefused);
     if (!is_vote || event.raft.term <= undecided_ || !follows_raft(world)) continue;
