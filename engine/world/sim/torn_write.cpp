@@ -34,6 +34,15 @@ struct LastEntries : storage::WalVisitor {
 
 }  // namespace
 
+bool has_torn_tail(const storage::MemoryDisk& disk) {
+  storage::MemoryDisk copy = disk.without_faults();
+  LastEntries ignored;
+  const auto segments = storage::list_segments(copy.names());
+  if (!segments || segments->empty()) return false;
+  const auto end = storage::read_wal(copy, *segments, std::nullopt, ignored);
+  return end && end->torn;
+}
+
 void keep_half_of_last_entries(storage::MemoryDisk& written, storage::MemoryDisk& disk, Event& crash) {
   LastEntries last;
   const auto segments = storage::list_segments(written.names());

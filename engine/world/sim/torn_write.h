@@ -12,4 +12,7 @@ namespace raftarium::sim {
 // REQUIRES: `written` is a copy of `disk` without faults, from just before it lost its power.
 void keep_half_of_last_entries(storage::MemoryDisk& written, storage::MemoryDisk& disk, Event& crash);
 
+// Whether a restart would find a torn record at the end of the log.
+bool has_torn_tail(const storage::MemoryDisk& disk);
+
 }  // namespace raftarium::sim

@@ -12,6 +12,7 @@
 #include "sim/kept_settings.h"
 #include "sim/new_settings.h"
 #include "sim/read_names.h"
+#include "sim/torn_write.h"
 
 namespace raftarium::lab {
 
@@ -268,7 +269,9 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
                 "Its memory is lost; unsynced writes survive in the page cache."};
       if (command.unsynced == member::Unsynced::Torn)
         return {text(who, " loses power."),
-                "If it was writing to its disk, any part of that write may be lost."};
+                sim::has_torn_tail(*world.disk(command.node))
+                    ? "It was in the middle of a write, so the last record on its disk is torn."
+                    : "If it was writing to its disk, any part of that write may be lost."};
       if (command.unsynced == member::Unsynced::Kept)
         return {text(who, "'s process is killed."),
                 "Its memory is lost; unsynced writes survive in the page cache."};

@@ -329,7 +329,7 @@ std::string why_it_stands(const sim::World& world, const Around& around, const M
 std::string about_removal(const sim::World& world, const Memory& memory, raft::NodeId node) {
   if (memory.is_removed_unawares(world, node)) return " It does not know that it was removed.";
   const raft::NodeId founder = memory.left_behind_by(node);
-  if (founder == raft::kNone) return "";
+  if (founder == raft::kNone || founder == node) return "";
   return text(" It belongs to the old cluster, not to the one that ", world.name(founder),
               " was forced to start.");
 }
@@ -346,7 +346,7 @@ std::string why_it_asks(const sim::World& world, const Around& around) {
                           : "It has not heard from a leader in time.";
   return text(world.config().bugs.contains(raft::Bug::PreVoteRaisesTerm)
                   ? "With this bug switch, even a pre-vote can raise other servers' terms. "
-                  : "A pre-vote only asks whether it could win, and starts no new term. ",
+                  : "A pre-vote only asks, and starts no new term. ",
               timer);
 }
 
