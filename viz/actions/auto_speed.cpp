@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "raft/inspection.h"
 #include "viz/frame/step_weight.h"
 
 namespace raftarium::viz {
@@ -58,10 +59,13 @@ bool brings_counted_reply(const sim::World& world, const Focus& focus) {
   const sim::Event& event = world.events().front();
   const bool is_of_read = focus.kind == Focus::Kind::Request && focus.request != 0 &&
                           world.requests()[static_cast<std::size_t>(focus.request - 1)].is_read();
-  return traits_of(focus.kind).counts_replies() && event.kind == sim::Event::Kind::Delivered &&
-         raft::is_response(event.message_type) &&
-         (is_of_read || event.apparent_type() != raft::MessageType::MsgHeartbeatResp) &&
-         world.members().size() <= kMaxVoters;
+  if (!traits_of(focus.kind).counts_replies() || event.kind != sim::Event::Kind::Delivered ||
+      !raft::is_response(event.message_type) || world.members().size() > kMaxVoters)
+    return false;
+  const bool is_of_heartbeat = event.apparent_type() == raft::MessageType::MsgHeartbeatResp;
+  return is_of_read ? is_of_heartbeat && world.process(event.node) == sim::ProcessState::Running &&
+                          raft::oldest_read_round(world.member(event.node).node())
+                    : !is_of_heartbeat;
 }
 
 }  // namespace
@@ -98,7 +102,7 @@ void AutoSpeed::look_ahead(const lab::Timeline& timeline, std::int64_t stop_us) 
 
 // How many times quicker than usual. Each new caption, other than a summary, starts the count again.
 double AutoSpeed::haste(const lab::Timeline& timeline, double real_s) {
-  constexpr double kCalmS = 8;  // an election and its first write
+  constexpr double kCalmS = 5;
   constexpr double kDoublingS = 1.5;
   constexpr std::size_t kFewClients = 3;
   if (now_us_ < quiet_until_us_) busy_s_ = 0;

@@ -35,18 +35,18 @@ struct Mechanism {
 };
 inline constexpr std::array<Mechanism, 5> kMechanisms{{
     {"see.torn_write", "See a torn write", "A torn write",
-     "The power fails while S3 writes to its write-ahead log (WAL).", "torn_write", 1'700'000},
+     "The power fails while a server writes to its write-ahead log (WAL).", "torn_write", 1'790'000},
     {"see.snapshot", "See a snapshot being sent", "A snapshot",
-     "S3 was down while the others replaced their oldest entries with a snapshot.", "snapshot_catch_up",
-     4'990'000},
+     "A server was down while the others replaced their oldest entries with a snapshot.",
+     "snapshot_catch_up", 4'990'000},
     {"see.pre_vote", "See PreVote", "PreVote",
      "With PreVote, a server that was cut off returns without disturbing the leader.",
      "returner_with_prevote", 4'300'000},
     {"see.check_quorum", "See CheckQuorum", "CheckQuorum",
      "With CheckQuorum, a leader that hears from no majority steps down.", "leader_checks_quorum", 990'000},
     {"see.read_index", "See ReadIndex", "ReadIndex",
-     "A local read may be stale. With ReadIndex, the leader first asks a majority.", "stale_read",
-     2'000'000},
+     "With ReadIndex, a leader answers a read only after a majority has confirmed that it still leads.",
+     "read_index_slow_clock", 2'090'000},
 }};
 
 }  // namespace raftarium::viz

@@ -12,7 +12,7 @@ namespace raftarium::viz {
 // first one comes early.
 lab::Scenario first_cluster() {
   return lab::parse_scenario("new_cluster.json",
-                             R"({"raftarium": 8, "title": "Your cluster", "seed": 27, "duration": "10s",
+                             R"({"raftarium": 8, "title": "Your cluster", "seed": 86, "duration": "10s",
 "cluster": {"dialect": "paper", "latency_min": "50ms", "latency_mean": "15ms", "election_timeout": ["400ms", "2400ms"],
 "heartbeat": "200ms", "request_timeout": "1s", "client_failover": true}})")
       .value();

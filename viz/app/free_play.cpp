@@ -120,7 +120,7 @@ void FreePlay::stop_at(const lab::MomentPlace& moment) {
   card.button = text::kContinue;
   if (count > 1) card.progress = std::to_string(moment.number + 1) + " of " + std::to_string(count);
   bench().show(std::move(card));
-  stop_ = Stop{timeline().instant(), bench().chrome().card->id};
+  stop_ = Stop{timeline().instant(), bench().chrome().card->id, bench().serial()};
 }
 
 void FreePlay::greet(const std::string& summary) {
@@ -132,7 +132,7 @@ void FreePlay::greet(const std::string& summary) {
   card.button = "Play";
   card.hint = text::kNewToRaft;
   bench().show(std::move(card));
-  stop_ = Stop{timeline().instant(), bench().chrome().card->id};
+  stop_ = Stop{timeline().instant(), bench().chrome().card->id, bench().serial()};
 }
 
 // Only cards for new users have this button.
@@ -198,15 +198,24 @@ void FreePlay::run_up_to_next_moment() {
   constexpr std::uint64_t kMaxSteps = 100'000;
   const lab::Scenario& scenario = timeline().scenario();
   lab::Run ahead = timeline().run();
-  const std::size_t passed = ahead.moments().places().size();
   const std::uint64_t last_step = ahead.world().steps() + kMaxSteps;
-  if (passed >= scenario.moments.size()) return;
-  while (ahead.moments().places().size() == passed && ahead.world().now_us() < scenario.end_us() &&
+  // A moment with a time has its place from the start, and a triggered one only once it has come.
+  const auto next_place = [&] {
+    std::optional<lab::MomentPlace> next;
+    for (const lab::MomentPlace& place : ahead.moments().places()) {
+      if (place.time_us > timeline().now_us() && (!next || place.time_us < next->time_us)) next = place;
+    }
+    return next;
+  };
+  const auto end_us = [&] {
+    return next_place().value_or(lab::MomentPlace{.time_us = scenario.end_us()}).time_us;
+  };
+  while (ahead.moments().places().size() < scenario.moments.size() && ahead.world().now_us() < end_us() &&
          ahead.world().steps() < last_step)
-    ahead.run_until(std::min(ahead.world().next_due_us(), scenario.end_us()), timeline().journal());
-  if (ahead.moments().places().size() == passed) return;
-  const lab::MomentPlace first = ahead.moments().places()[passed];
-  if (first.time_us <= timeline().now_us()) return;
+    ahead.run_until(std::min(ahead.world().next_due_us(), end_us()), timeline().journal());
+  const std::optional<lab::MomentPlace> next = next_place();
+  if (!next) return;
+  const lab::MomentPlace& first = *next;
   run_up_us_ = first.time_us;
   if (!shows_title_) return bench().playback().aim_at(timeline(), first.time_us, kLaterRunUpS);
   const std::int64_t timeout_us = scenario.cluster.shortest_election_us();
@@ -250,11 +259,12 @@ void FreePlay::follow_known_bugs() {
 void FreePlay::follow_stop() {
   if (!stop_) return;
   const lab::Instant now = timeline().instant();
-  if (now.event == stop_->at.event && now.time_us == stop_->at.time_us) return;
+  if (now.event == stop_->at.event && now.time_us == stop_->at.time_us && !bench().playback().playing())
+    return;
   const std::optional<Card>& card = bench().chrome().card;
   if (card && card->id == stop_->card) bench().show(std::nullopt);
-  stop_.reset();
   constexpr double kOwnPaceS = 5;
+  if (std::exchange(stop_, std::nullopt)->serial != bench().serial()) return;
   shows_title_ = false;
   hurries_in_s_ = kOwnPaceS;
 }

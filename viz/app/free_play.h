@@ -43,6 +43,7 @@ class FreePlay : public Activity {
   struct Stop {
     lab::Instant at;
     std::uint64_t card = 0;
+    std::uint64_t serial = 0;  // Workbench::serial()
   };
   std::optional<Stop> stop_;
   // A built-in scenario shows its title for a while, and then runs up to its first named moment. After each card, it

@@ -127,8 +127,9 @@ base::Result<std::string> draw_video(VideoMaker& maker, bool quiet) {
   return maker.is_drawn() ? maker.finish() : base::Error{"interrupted"};
 }
 
-base::Status write_video(const VideoOptions& options, lab::Scenario scenario, const CaptureOptions& capture,
-                         const VideoFormat& format) {
+// Returns the number of frames.
+base::Result<int> write_video(const VideoOptions& options, lab::Scenario scenario,
+                              const CaptureOptions& capture, const VideoFormat& format) {
   const auto screen = Offscreen::open();
   if (!screen) return screen.error();
   platform::ignore_broken_pipes();  // the video is made even if its progress is no longer read
@@ -137,7 +138,9 @@ base::Status write_video(const VideoOptions& options, lab::Scenario scenario, co
   if (!maker) return maker.error();
   const auto bytes = draw_video(**maker, options.quiet);
   if (output::Interruption::has_come()) return base::Error{"interrupted"};
-  return bytes ? output::write_file(options.out, *bytes) : bytes.error();
+  const base::Status written = bytes ? output::write_file(options.out, *bytes) : bytes.error();
+  if (!written) return written.error();
+  return (*maker)->pictures();
 }
 
 int make_video(const VideoOptions& options) {
@@ -163,12 +166,12 @@ int make_video(const VideoOptions& options) {
     std::cerr << "warning: " << base::printable(warning) << '\n';
   const auto capture = capture_of(options, **format, *source);
   if (!capture) return refuse(capture.error());
-  if (const auto written = write_video(options, std::move(changed->scenario), *capture, **format); !written)
-    return refuse(written.error());
+  const auto frames = write_video(options, std::move(changed->scenario), *capture, **format);
+  if (!frames) return refuse(frames.error());
   std::cout << base::printable(options.out) << ": " << capture->width * capture->scale << "x"
             << capture->height * capture->scale << ", ";
   if ((*format)->moves)
-    std::cout << capture->pictures() << " frames from " << base::seconds(capture->from_us) << " to ";
+    std::cout << *frames << " frames from " << base::seconds(capture->from_us) << " to ";
   std::cout << base::seconds(capture->to_us) << std::endl;
   if (std::cout) return 0;
   return refuse({"standard output cannot be written: " + std::generic_category().message(errno)});

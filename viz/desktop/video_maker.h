@@ -21,6 +21,7 @@ class VideoMaker {
   VideoMaker& operator=(const VideoMaker&) = delete;
   ~VideoMaker();
 
+  int pictures() const { return camera_->capture().pictures(); }
   bool is_drawn() const { return done_ == encoder_->steps(); }
   int percent() const { return is_drawn() ? 100 : done_ * 100 / encoder_->steps(); }
 

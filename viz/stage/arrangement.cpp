@@ -29,7 +29,7 @@ constexpr std::array<Plate, 9> kPlates{{{{204, 72}, {52, 36}, 4, 30, 15},
                                         {}}};
 constexpr std::size_t kWordsOnly = 7;  // in kPlates
 // Beside the aligned logs.
-constexpr std::array<Plate, 5> kPlatesWithNotes{{{{176, 84}, {}, 0, 27, 0, 0, 64},
+constexpr std::array<Plate, 5> kPlatesWithNotes{{{{176, 90}, {}, 0, 27, 0, 0, 70},
                                                  {{150, 66}, {}, 0, 22, 0, 0, 46},
                                                  {{124, 62}, {}, 0, 18, 0, 0, 44},
                                                  kPlates[kWordsOnly],

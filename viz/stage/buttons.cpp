@@ -47,7 +47,7 @@ void arrange_buttons(Stage& stage) {
   if (!stage.options.offers_rows || !has_pointer()) return;
   // With few controls, only those remain that take a choice of the user back.
   if (has_room && (stage.rows || !(guide.plain || guide.has_few_controls)))
-    stage.switcher = row.cut_right(narrow ? 56 : 112);
+    stage.switcher = row.cut_right(narrow ? 68 : 112);
   row.cut_right(narrow ? 0 : 6);
   const Vec2 widths = narrow ? Vec2{48, 58} : Vec2{88, 108};
   const float membership =

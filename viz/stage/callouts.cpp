@@ -40,7 +40,7 @@ constexpr std::array<CalloutStyle, 10> kCalloutStyles{{{false, false, TallyForm:
 // A bar beside the links is better than dots on them, but those are better than a lost row.
 constexpr float kCostOfCuttingLinks = 70;
 constexpr float kCostOfBriefReason = 80;  // more than covering a wall or the links
-constexpr float kCostOfOtherPlace = 130;  // than its fixed one: more than any brief form with dots
+constexpr float kCostOfOtherPlace = 25;   // than its fixed one: less than a brief form
 constexpr float kCostOfLostRow = 200;
 constexpr float kCostOfLostHarm = 2000;
 
@@ -284,9 +284,10 @@ bool cuts_links(const Stage& stage, std::size_t member, const Rect& box) {
 Rect fixed_place(const Stage& stage, std::size_t member, Vec2 size) {
   const StatePlaces& state = stage.states[member];
   const float share = state.side == Seat::Side::Right ? 0 : state.side == Seat::Side::Left ? 1 : 0.5F;
-  const Rect box{state.notes.x + (state.notes.w - size.x) * share,
-                 state.side == Seat::Side::Above ? state.notes.bottom() - size.y - 3 : state.notes.y + 3,
-                 size.x, size.y};
+  Rect box{state.notes.x + (state.notes.w - size.x) * share,
+           state.side == Seat::Side::Above ? state.notes.bottom() - size.y - 3 : state.notes.y + 3, size.x,
+           size.y};
+  if (overlap(box, stage.client)) box.x = stage.client.right() + kCalloutGap;
   return stage.placer.inside(box.inset(-4, 0)).inset(4, 0);
 }
 

@@ -16,6 +16,7 @@ namespace raftarium::viz {
 namespace {
 
 constexpr float kDotRadius = 5;  // px
+constexpr float kCostOfCoveringRequest = 15;
 
 // The request shown in the clients' box: that of the decision, the newest open one, or the one that ended last. A stale
 // read stays for as long as the caption tells of it, or until another request is sent.
@@ -137,12 +138,14 @@ Vec2 place_of_request(const Stage& stage, std::size_t member) {
   const Rect touched = stage.client.inset(-kTouchTarget / 2 - 1, -kTouchTarget / 2 - 1);
   for (const float share : {0.72F, 0.6F, 0.48F, 0.36F, 0.24F, 0.12F}) {
     const Rect box = box_around(way.at(share), {16, 16});
+    const auto is_near = [&](Vec2 at) { return length(at - box.center()) < stage.radius + 20; };
     if (stage.rows ||
-        (!overlap(state.words, box) && !overlap(cells, box) && !touched.contains(box.center())))
+        (!overlap(state.words, box) && !overlap(cells, box) && !touched.contains(box.center()) &&
+         std::none_of(stage.at.begin(), stage.at.end(), is_near)))
       return box.center();
   }
   const Vec2 at{way.at(0.72F).x, bounds_of(state.words, cells).y - 8};
-  return touched.contains(at) ? Vec2{touched.x, at.y} : at;
+  return touched.contains(at) ? Vec2{touched.right(), at.y} : at;
 }
 
 }  // namespace
@@ -181,6 +184,9 @@ void lay_out_requests(Stage& stage) {
       if (!shown) mark.request = &request;  // the selected request, or else the newest
     }
     stage.asked.push_back(mark);
+    if (!stage.rows)
+      stage.placer.reserve(stage.route_from_client(member).curve.points(0.6F, 0.85F),
+                           kCostOfCoveringRequest);
   }
 }
 
@@ -231,7 +237,9 @@ void draw_requests(const Stage& stage, const Hovered& hovered) {
 }
 
 // A client's messages take almost no virtual time, so they cross in real time, while the caption tells of them.
-void draw_travelling_request(const Stage& stage) {
+// The label stays on the longest stretch of the way that is free of texts.
+void lay_out_travelling_request(Stage& stage) {
+  constexpr int kSteps = 20;
   Ui& ui = stage.ui;
   const Focus* focus = stage.frame.focus.get();
   if (focus == nullptr || stage.client.empty()) return;
@@ -252,15 +260,37 @@ void draw_travelling_request(const Stage& stage) {
   const Words words = !is_reply       ? request_in_short(*request)
                       : request->read ? Words(request->value)
                                       : Words("saved");
-  const Pen pen = ui.semibold(stage.small, is_reply ? ui.theme().text : ui.theme().ground);
-  const Words label = fitted(pen, words, 9 * stage.small);
-  const Rect box = stage.placer.inside(box_around(
-      curve.at(0.15F + 0.65F * eased(share)), {text_width(pen, label) + stage.small, 1.8F * stage.small}));
-  draw_stage_line(stage, curve.points(), {ink(ui.theme().text), 2, 11 * stage.scale()});
+  const Pen pen = ui.semibold(stage.small, 0);
+  TravellingRequest& travelling =
+      stage.travelling.emplace(TravellingRequest{curve, fitted(pen, words, 9 * stage.small), is_reply});
   if (share >= 1) return;  // the client's box has the result
-  fill(ui.list(), box, ink(is_reply ? ui.theme().panel : ui.theme().text), box.h / 2);
-  outline(ui.list(), box, ink(ui.theme().text), box.h / 2, 1.5F);
-  draw_text(ui.list(), pen, box.center(), label, Align::Center);
+  const auto box_at = [&](float step) {
+    return stage.placer.inside(box_around(
+        curve.at(step / kSteps), {text_width(pen, travelling.label) + stage.small, 1.8F * stage.small}));
+  };
+  int last = 0;
+  int longest = 0;
+  for (int step = 0, free = 0; step <= kSteps; ++step) {
+    free = stage.placer.is_free(box_at(static_cast<float>(step))) ? free + 1 : 0;
+    if (free > longest) last = step;
+    longest = std::max(longest, free);
+  }
+  if (longest == 0) return;
+  travelling.box = box_at(static_cast<float>(last) - static_cast<float>(longest - 1) * (1 - eased(share)));
+  stage.placer.reserve(travelling.box);
+}
+
+void draw_travelling_request(const Stage& stage) {
+  if (!stage.travelling) return;
+  Ui& ui = stage.ui;
+  const Theme& theme = ui.theme();
+  const auto& [curve, label, is_reply, box] = *stage.travelling;
+  draw_stage_line(stage, curve.points(), {ink(theme.text), 2, 11 * stage.scale()});
+  if (box.empty()) return;
+  fill(ui.list(), box, ink(is_reply ? theme.panel : theme.text), box.h / 2);
+  outline(ui.list(), box, ink(theme.text), box.h / 2, 1.5F);
+  draw_text(ui.list(), ui.semibold(stage.small, is_reply ? theme.text : theme.ground), box.center(), label,
+            Align::Center);
   ui.region(is_reply ? "client.reply" : "client.request", box);
 }
 

@@ -15,7 +15,7 @@ constexpr float kPointerMargin = 5;  // px, so that two do not read as one
 bool wants_first_hint(const Stage& stage) {
   const Selection& selection = stage.selection;
   if (!stage.options.gives_hints || stage.rows || !has_pointer() || stage.frame.read_only) return false;
-  const bool is_beside_chart = !stage.ui.narrow() && stage.area.w < kSmallStage;
+  const bool is_beside_chart = !stage.ui.narrow() && stage.panel.w < kSmallStage;
   const bool is_invited = !selection.guide.leads() && !selection.guide.asked && !selection.presenting;
   const auto is_cut = [](const LinkView& link) { return link.cut; };
   const bool has_tried =
@@ -52,7 +52,8 @@ Passing<Vec2> places_at_edges(const Stage& stage, Vec2 size) {
       places.insert(places.end(), {{x, in.y + inwards}, {x, in.bottom() - inwards}});
   }
   for (const float share : {0.75F, 0.25F, 0.5F}) {
-    for (const float y : {in.y, in.bottom()}) places.push_back({in.x + in.w * share, y});
+    for (const float y : {in.y, in.bottom(), in.y + kTouchTarget})
+      places.push_back({in.x + in.w * share, y});
   }
   return places;
 }

@@ -192,7 +192,7 @@ Passing<LogNote> notes_of(const LogRow& row, const Theme& theme) {
   }
   if (member.snapshot_transfer) {
     notes.push_back(transfer_note(*member.snapshot_transfer, theme));
-  } else if (last >= row.matrix.first && row.matrix.x(last) < row.area.x) {
+  } else if (last >= row.matrix.first && last > member.snapshot_index && row.matrix.x(last) < row.area.x) {
     notes.push_back({"← out of view: ends at index " + index_words(last), "← ends at " + index_words(last),
                      theme.muted, Shown::Everywhere});
   }

@@ -318,7 +318,6 @@ void draw_leading(const Stage& stage) {
   const raft::Message& message = lead.message->message;
   const Rgb color = message_line_color(stage.ui.theme(), message);
   const Rgb faint = blend(stage.ui.theme().ground, color, 0.45F);
-  Passing<Rect> drawn;  // cells on the other arrows
   for (const FeaturedMessage::Arrow& arrow : lead.arrows) {
     const bool is_lost = arrow.end < 1;
     if (has_whole_arrows(stage)) {
@@ -334,11 +333,8 @@ void draw_leading(const Stage& stage) {
     const bool has_label = &arrow == &lead.arrows.front() && !stage.placer.placed(lead.handle).box.empty();
     if (is_lost && arrow.head == arrow.end) {
       draw_loss(stage, arrow, 5.5F);
-    } else if (const Rect box = box_around(head, size_of_cargo(stage, lead));
-               !has_label && !lead.cargo.empty() && stage.placer.is_free(box) &&
-               std::none_of(drawn.begin(), drawn.end(),
-                            [&](const Rect& other) { return overlap(other, box); })) {
-      draw_cargo(stage, lead, drawn.emplace_back(box));
+    } else if (!arrow.cargo.empty()) {
+      draw_cargo(stage, lead, arrow.cargo);
     } else if (!has_label && stage.placer.is_free(box_around(head, {4, 4}))) {
       draw_message_dot(stage.ui, message, head, 5 * stage.scale());
     }
@@ -374,6 +370,17 @@ Vec2 message_at(const Stage& stage, const MessageView& message) {
   return label.empty()
              ? stage.message_at.at(static_cast<std::size_t>(&message - stage.frame.messages.data()))
              : label.center();
+}
+
+void lay_out_cargo(Stage& stage) {
+  FeaturedMessage& lead = stage.leading;
+  if (lead.cargo.empty() || has_whole_arrows(stage)) return;
+  for (FeaturedMessage::Arrow& arrow : lead.arrows) {
+    const Rect box = box_around(arrow.curve.at(arrow.head), size_of_cargo(stage, lead));
+    const bool has_label = &arrow == &lead.arrows.front() && !stage.placer.placed(lead.handle).box.empty();
+    if (has_label || (arrow.end < 1 && arrow.head == arrow.end) || !stage.placer.is_free(box)) continue;
+    stage.placer.reserve(arrow.cargo = box);
+  }
 }
 
 void lay_out_messages(Stage& stage) {

@@ -120,8 +120,9 @@ struct StageLabel {
 struct FeaturedMessage {
   struct Arrow {
     Curve curve;
-    float head;  // how far it has come, 0..1
-    float end;   // less than 1 if it is lost there
+    float head;    // how far it has come, 0..1
+    float end;     // less than 1 if it is lost there
+    Rect cargo{};  // empty if it has the label, or only a dot
   };
   Passing<Arrow> arrows;                 // empty: there is none
   const MessageView* message = nullptr;  // that has the label; null if it is not in flight
@@ -183,6 +184,14 @@ struct RequestMark {
   Vec2 at;
 };
 
+// A client's request, or the reply to it.
+struct TravellingRequest {
+  Curve curve;
+  Words label;
+  bool is_reply;
+  Rect box{};  // empty once it has arrived
+};
+
 // A button at the server or the message that was clicked. Without a command it opens the whole menu.
 struct StageOffer {
   Words name;
@@ -236,6 +245,7 @@ struct Stage {
   Passing<RequestMark> asked{};
   Passing<LostCell> lost{};
   Passing<CalloutPanel> callouts{};
+  std::optional<TravellingRequest> travelling{};
   Passing<StageOffer> offers{};
   std::optional<LabelPlacer::Handle> promise{};
 
@@ -356,12 +366,14 @@ void draw_stage_line(const Stage& stage, std::span<const Vec2> points, const Lin
 
 // messages.cpp
 void lay_out_messages(Stage& stage);
+void lay_out_cargo(Stage& stage);  // REQUIRES: the labels are placed.
 void draw_messages(const Stage& stage, const Hovered& hovered);
 Vec2 message_at(const Stage& stage, const MessageView& message);  // one of the frame's
 
 // clients.cpp
 void lay_out_requests(Stage& stage);
 void draw_requests(const Stage& stage, const Hovered& hovered);
+void lay_out_travelling_request(Stage& stage);  // REQUIRES: the labels are placed.
 void draw_travelling_request(const Stage& stage);
 // The right part of `client` holds these. A small stage has only Read, because the box itself writes.
 int count_client_buttons(const Stage& stage);

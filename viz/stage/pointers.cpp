@@ -169,6 +169,7 @@ void add_loss_label(Stage& stage, std::size_t i, const Rect& cells, std::size_t 
                           {cells.center().x, cells.y - 3 - size.y / 2},
                           {plate.right() + gap, cells.center().y},
                           {plate.x - gap, cells.center().y},
+                          {plate.right() + gap, plate.center().y},
                           {cells.center().x, plate.bottom() + 3 + size.y / 2},
                           {cells.center().x, plate.y - 3 - size.y / 2}})
       all.push_back(stage.placer.inside(box_around(at, size)).center());

@@ -23,6 +23,8 @@ Stage lay_out_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   lay_out_ideas(stage);
   lay_out_offers(stage);
   stage.placer.place();
+  lay_out_cargo(stage);
+  lay_out_travelling_request(stage);
   std::vector<std::string_view>& dropped = ui.kept<DroppedLabels>().names;
   dropped.clear();
   for (const LabelRequest* request : stage.placer.dropped()) dropped.emplace_back(request->name);

@@ -12,6 +12,7 @@
 #include "support/seeds.h"
 #include "support/test.h"
 #include "text_faults.h"
+#include "viz/drawing/sentences.h"
 #include "viz/frame/find.h"
 #include "viz/stage/stage.h"
 
@@ -197,7 +198,11 @@ TEST_SUITE("calm stage") {
         const std::string what = kept(caption.what);  // reading the screen draws another picture
         const std::string why = kept(caption.why);
         EXPECT(screen.sentence_in("caption.what") == what + " ");
-        if (!why.empty()) EXPECT(screen.sentence_in("caption.why") == why + " ");
+        const std::string shown = why.empty() ? " " : screen.sentence_in("caption.why");
+        // A phone on its side may have room for only one sentence.
+        EXPECT_MESSAGE(
+            (shown == why + " " || (size.y < 400 && shown == std::string(first_sentence(why)) + " ")),
+            shown);
         EXPECT(screen.region("stage.decision") == home);
       }
     }
@@ -459,14 +464,15 @@ TEST_SUITE("calm stage") {
 
   TEST_CASE("in a low window, the client's line reaches a server whose log is in its way") {
     CalmScreen screen;
-    screen.resize({1366, 650});
+    screen.resize({1100, 650});
     screen.open(calm_scenario(5, R"(, {"at": "500ms", "do": "isolate", "node": "S1"},
         {"at": "500ms", "do": "put", "key": "x", "value": "1", "through": "S1"})"),
                 "ring", 540'000);
     screen.app().workbench().selection().select_request(1);
     screen.come_to_rest();
     const Vec2 handle = screen.region("asked.1").center();
-    EXPECT(handle.y > screen.region("log.1.1").bottom());
+    EXPECT(screen.region("stage").contains(handle));
+    for (const char* name : {"log.1.1", "client"}) EXPECT_FALSE(screen.region(name).contains(handle));
     EXPECT(screen.crossings_in_next_picture() == "");
   }
 
@@ -479,6 +485,7 @@ TEST_SUITE("calm stage") {
     for (const std::string way : {"offer", "menu", "act"}) {
       CAPTURE(way);
       screen.click("member.4", way == "menu" ? ImGuiMouseButton_Right : ImGuiMouseButton_Left);
+      if (way == "act") screen.select_server(4);
       screen.click(way + ".propose");
       REQUIRE(screen.frame().requests.size() == ++requests);
       EXPECT(screen.frame().requests.back().node == raft::NodeId(4));

@@ -64,8 +64,9 @@ const char* const kLoadWithoutS5 = R"({"at": "200ms", "do": "load", "key": "x", 
 }  // namespace
 
 TEST_SUITE("cells") {
-  TEST_CASE("the ring names indexes and terms, and a short log shows its own end") {
+  TEST_CASE("a lesson's ring names indexes and terms, and a short log shows its own end") {
     CellScreen screen(kLoadWithoutS5, "ring");
+    screen.app().workbench().selection().guide.mode = Guidance::Mode::Lesson;
     screen.go_to(15'000'000);
     REQUIRE(screen.frame().members[0].status.last_index.value() == 43);
     EXPECT(screen.words_in("log.1.43").ends_with("\nterm 1\n"));
@@ -106,7 +107,7 @@ TEST_SUITE("cells") {
   }
 
   TEST_CASE("lost entries that are not all drawn are counted") {
-    CellScreen screen(writes_in_a_minority(6), "ring");
+    CellScreen screen(writes_in_a_minority(6), "ring", {1100, 800});
     screen.go_to_loss_at_s1();
     EXPECT(screen.words_in("lost.1") == "6 entries overwritten\n");
   }

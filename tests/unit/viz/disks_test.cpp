@@ -228,7 +228,7 @@ TEST_SUITE("disks on the stage") {
         EXPECT(screen.drawn_records(3).at(3) == "torn");
         EXPECT(screen.says("stage", "memory is empty"));
         EXPECT_FALSE(screen.has("log.3.2"));
-        EXPECT(screen.says("panel.caption", "Only a part of x=8 has reached its disk"));
+        EXPECT(screen.says("panel.caption", "Only a part of the record with entry 3 has reached its disk"));
         screen.go_to(2000);
         EXPECT(screen.says("panel.caption", "cuts the torn tail"));
         EXPECT(screen.says("disk.strip.3", "cut off"));
@@ -276,8 +276,9 @@ TEST_SUITE("disks on the stage") {
     EXPECT(screen.frame().disk->member == raft::NodeId(3));
   }
 
-  TEST_CASE("in the ring, a crashed server's indexes stand between its empty memory and its disk") {
+  TEST_CASE("in a lesson's ring, a crashed server's indexes stand between its empty memory and its disk") {
     DiskScreen screen(kThree, kTear, false);
+    screen.app().workbench().selection().guide.mode = Guidance::Mode::Lesson;
     screen.go_to(1070);
     const std::vector<NotedText> all = screen.written();
     const auto memory = std::find_if(all.begin(), all.end(),

@@ -156,13 +156,13 @@ TEST_SUITE("everyday") {
     ui.end();
     ImGui::EndFrame();
     const auto place = [&](std::string_view words) {
-      const auto found =
-          std::find_if(all.rbegin(), all.rend(), [&](const NotedText& text) { return text.text == words; });
+      const auto found = std::find_if(all.rbegin(), all.rend(),
+                                      [&](const NotedText& text) { return text.text.starts_with(words); });
       REQUIRE_MESSAGE(found != all.rend(), words);
       return found->at;
     };
     const Vec2 times = place(text::duration(700'000 - won.from_us) + " ago · now 0.700 s");
-    EXPECT(times.x > place("S" + std::to_string(won.node.value()) + " wins term 1.").x);
+    EXPECT(times.x > place("S" + std::to_string(won.node.value()) + " wins term 1 ").x);
   }
 
   TEST_CASE("the screen writes a time as the commands do") {

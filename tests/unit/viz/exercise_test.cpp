@@ -232,7 +232,7 @@ TEST_SUITE("exercises on the screen") {
     student.click("card.next");  // "Check": not yet
     for (int i = 0; i < 3; ++i) student.click("card.hint");
     student.click("member.3");
-    student.click("act.timeout");
+    student.click("offer.timeout");
     student.draw(3);
     EXPECT(find_member(student.frame(), raft::NodeId(3))->status.hard_state.term == raft::Term(4));
   }

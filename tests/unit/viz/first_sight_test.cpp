@@ -93,7 +93,7 @@ TEST_SUITE("first sight") {
         {"&side=story", "panel.story"},
         {"&tab=rules", "panel.side"},
         {"&server=S2", "panel.inspector"},
-        {"&with=pre_vote%3Dtrue", "settings.pre_vote"},
+        {"&with=pre_vote%3Dfalse", "settings.pre_vote"},
         {"&stage=rows", "stage.ring"},
         {"&disks=on", "stage.disks"},
         {"&compare=pre_vote%3Dtrue", "view.watch"}};
@@ -104,6 +104,17 @@ TEST_SUITE("first sight") {
       screen.draw(4);
       EXPECT(screen.has(region));
     }
+  }
+
+  TEST_CASE("a scenario that is paused after a jump has no longer its title as the caption") {
+    Screen screen({1280, 800}, {}, Screen::Controls::AsStored);
+    REQUIRE(screen.app().open("first_election").ok());
+    screen.draw(2);
+    screen.app().workbench().timeline().seek_time(900'000);
+    screen.draw();
+    screen.app().set_playing(false);
+    screen.draw(2);
+    EXPECT(screen.frame().focus->kind != Focus::Kind::None);
   }
 
   TEST_CASE("a link to a selected server keeps its panel shut if it was, and a panel can be closed") {
@@ -131,7 +142,7 @@ TEST_SUITE("first sight") {
   }
 
   TEST_CASE("no button moves between the ring and the rows, and a server's actions stand once") {
-    for (const Vec2 size : kFirstSizes) {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 664}, {1920, 1080}}) {
       CAPTURE(size.x);
       FreePlayer visitor(size, {}, Screen::Controls::All);
       std::map<std::string, Rect> places;
@@ -192,11 +203,11 @@ TEST_SUITE("first sight") {
   TEST_CASE(
       "one press shows each mechanism within twenty seconds, and Undo brings the user's cluster back") {
     const std::map<std::string, std::vector<const char*>> points{
-        {"see.torn_write", {"loses power in the middle of a write", "cuts the torn tail", "has caught up"}},
+        {"see.torn_write", {"the last record on its disk is torn", "cuts the torn tail", "has caught up"}},
         {"see.snapshot", {"which S1 has compacted away", "installs a snapshot"}},
         {"see.pre_vote", {"its term stays 1", "Its pre-votes have raised no term"}},
         {"see.check_quorum", {"S1 cannot commit", "(CheckQuorum)"}},
-        {"see.read_index", {"Stale read", "cannot confirm that it still leads"}}};
+        {"see.read_index", {"cannot confirm that it still leads", "S1 steps down"}}};
     for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       FreePlayer visitor(size);
       visitor.click("stage.write");

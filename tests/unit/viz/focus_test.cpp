@@ -139,7 +139,7 @@ TEST_SUITE("focus") {
     for (int frame = 0; frame < 30 * 2; ++frame) run.draw();
     EXPECT(run.captions.back().starts_with("S1 wins term 1 "));
     EXPECT(kept(caption_for(run.draw(), nullptr, true).when).ends_with(" s ago"));
-    run.play_until("S1 commits x=1");
+    run.play_until("The client's write x=1 is acknowledged.");
   }
 
   TEST_CASE("a built-in scenario reaches its first card within five seconds") {

@@ -248,7 +248,7 @@ TEST_SUITE("impatient") {
     screen.key(ImGuiKey_5);
     screen.key(ImGuiKey_C);
     for (const MemberView& member : std::vector(screen.frame().members)) {
-      screen.click("member." + std::to_string(member.id.value()));
+      screen.select_server(member.id.value());
       for (const char* name : {"act.timeout", "act.transfer", "act.disk"}) {
         const Vec2 at = screen.region(name).min();
         EXPECT(places.emplace(name, at).first->second == at);

@@ -130,6 +130,7 @@ TEST_SUITE("mechanisms") {
     split.find_label("no: already voted");
     EXPECT(split.shows("no: already voted"));
     MechanismScreen behind("impatient_and_behind");
+    behind.click("controls");  // beside the Story, the label is brief
     behind.find_label("no: your log is behind");
     behind.select_labelled("no: your log is behind");  // another message leads
     EXPECT(behind.words_in("stage.leading") == "no: your log is behind\n");
@@ -138,7 +139,7 @@ TEST_SUITE("mechanisms") {
   TEST_CASE("the copies of a write are counted until it commits") {
     MechanismScreen screen(five_servers("", R"({"at": "2s", "do": "put", "key": "x", "value": "8"})"));
     screen.find_label("append x=8");
-    EXPECT(screen.shows("append x=8"));
+    EXPECT(screen.words_in("cargo") == "x=8\n");
     EXPECT(screen.shows("1 of 5 confirm x=8"));
     screen.find([](const Frame& now) { return current_leader(now)->entries.back().committed; });
     EXPECT(screen.row("copies", *current_leader(screen.frame())) ==

@@ -46,6 +46,11 @@ class Screen {
   void move(Vec2 to);
   void press(ImGuiMouseButton button = ImGuiMouseButton_Left);
   void release(ImGuiMouseButton button = ImGuiMouseButton_Left);
+  // By its key, so that no buttons open at it, and the inspector has all actions.
+  void select_server(std::uint64_t id) {
+    key(ImGuiKey_Escape);
+    key(static_cast<ImGuiKey>(ImGuiKey_0 + static_cast<int>(id)));
+  }
   void click(const std::string& name, ImGuiMouseButton button = ImGuiMouseButton_Left);
   // Moves the pointer and clicks between two pictures, as on a slow machine.
   void quick_click(const std::string& name, ImGuiMouseButton button = ImGuiMouseButton_Left);

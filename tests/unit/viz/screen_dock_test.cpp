@@ -25,13 +25,14 @@ TEST_SUITE("dock") {
   TEST_CASE("the dock starts closed; a tab opens it, and the open tab closes it") {
     Dock dock;
     const float whole = dock.region("stage").h;
+    const float suggestions = dock.region("panel.suggestions").h;
     for (const char* tab : {"tab.logs", "tab.clients"}) {
       EXPECT(dock.view("dock_open") == "false");
       EXPECT_FALSE(dock.has("panel.dock"));
       EXPECT(dock.region("stage").h == whole);
       dock.click(tab);
       EXPECT(dock.view("dock_open") == "true");
-      EXPECT(dock.region("stage").h + dock.region("panel.dock").h == doctest::Approx(whole));
+      EXPECT(dock.region("stage").h + dock.region("panel.dock").h == doctest::Approx(whole + suggestions));
       dock.click(tab);
     }
     EXPECT(dock.view("dock_open") == "false");

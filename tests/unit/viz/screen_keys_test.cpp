@@ -352,7 +352,7 @@ TEST_SUITE("keys") {
       if (seen.size() > 1 && seen.back() == seen.front()) break;
     }
     EXPECT(seen.back() == seen.front());
-    for (const char* name : {"client", "theme", "help", "scenarios", "branches", "transport.back",
+    for (const char* name : {"stage.write", "theme", "help", "scenarios", "branches", "transport.back",
                              "transport.play", "tab.logs", "tab.clients", "act.crash", "act.propose"}) {
       EXPECT_MESSAGE(std::find(seen.begin(), seen.end(), name) != seen.end(), name);
     }

@@ -73,7 +73,8 @@ std::string blue_buttons(Screen& screen) {
   std::string names;
   for (const std::string& name : screen.regions()) {
     const Rect at = screen.region(name);
-    if ((name.starts_with("card.") || name.starts_with("transport.") || name.starts_with("view.")) &&
+    if ((name.starts_with("card.") || name.starts_with("transport.") || name.starts_with("view.") ||
+         name.starts_with("try.") || name == "stage.write") &&
         is_blue_at({at.x, at.y, 2, at.h}) && is_blue_at({at.right() - 2, at.y, 2, at.h}))
       names += name;
   }
@@ -181,7 +182,10 @@ TEST_SUITE("layout") {
       CAPTURE(servers);
       Screen screen;
       open_servers(screen, servers);
-      EXPECT(stage_share(screen) >= 0.55F);
+      screen.click("controls");
+      EXPECT(stage_share(screen) >= 0.65F);
+      screen.click("controls");
+      EXPECT(stage_share(screen) >= 0.52F);
       screen.click("tab.logs");
       EXPECT(stage_share(screen) >= (servers <= 5 ? 0.45F : 0.33F));
       expect_all_rows(screen, servers);
@@ -386,7 +390,7 @@ TEST_SUITE("layout") {
     EXPECT(parts("confirmed_and_gone") == "timeline tab.disk tab.story blue: transport.play");
     EXPECT(parts("split_vote") == "timeline blue: card.next");
     student.click("member.1");
-    student.click("act.timeout");
+    student.click("offer.timeout");
     student.click("transport.undo");
     EXPECT(student.view("can_undo") == "false");
     student.click("card.leave");

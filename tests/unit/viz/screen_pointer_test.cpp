@@ -118,7 +118,7 @@ TEST_SUITE("pointer") {
   TEST_CASE("each button of the inspector acts") {
     ClusterUnderPointer cluster;
     const NodeId id = cluster.follower();
-    cluster.click(member_name(id));
+    cluster.select_server(id.value());
     cluster.click("act.crash");
     EXPECT(cluster.member(id).process == Process::Crashed);
     cluster.click("act.restart");
@@ -382,6 +382,7 @@ TEST_SUITE("pointer") {
     cluster.click("member.3");
     EXPECT(cluster.view("selected") == "3");
     EXPECT(cluster.has("offer.crash"));
+    cluster.select_server(3);
     cluster.click("tab.member");
     cluster.click("act.crash");
     EXPECT(cluster.member(NodeId(3)).process == Process::Crashed);
@@ -395,7 +396,7 @@ TEST_SUITE("pointer") {
       cluster.release();
     };
     const NodeId one = cluster.follower();
-    cluster.click(member_name(one));
+    cluster.select_server(one.value());
     twice("act.crash");
     EXPECT(cluster.member(one).process == Process::Crashed);
     twice("act.restart");

@@ -224,8 +224,8 @@ TEST_SUITE("sites on the screen") {
     visitor.app().set_reduced_motion(true);
     visitor.app().welcome();
     visitor.draw(3);
-    for (const char* name : {"card.leave", "card.leave", "settings.sites", "sites.frankfurt",
-                             "sites.amsterdam", "sites.virginia"})
+    for (const char* name :
+         {"card.leave", "settings.sites", "sites.frankfurt", "sites.amsterdam", "sites.virginia"})
       visitor.click(name);
     const LinkView& link = visitor.frame().links.front();
     EXPECT(2 * link.usual_us() == 11'500);

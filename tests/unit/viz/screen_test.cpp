@@ -119,7 +119,7 @@ TEST_SUITE("screen") {
     Screen screen({960, 600});
     REQUIRE(screen.app().open("first_election").ok());
     screen.play_until(700'000);
-    screen.click("member.2");
+    screen.select_server(2);
     const Rect inspector = screen.region("panel.inspector");
     for (const char* name : {"act.crash", "act.ask", "act.disk", "act.clock", "act.members"}) {
       CAPTURE(name);

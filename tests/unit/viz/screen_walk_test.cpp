@@ -70,10 +70,10 @@ TEST_SUITE("walking") {
       }
       EXPECT(walker.view("focus") == seen.front());
       const std::vector<std::string> wanted = {
-          "scenarios",      "view.watch",     "view.logs",   "help",       "theme",
-          "stage.members",  "stage.messages", "stage.links", "client",     "transport.start",
-          "transport.play", "speed",          "tab.story",   "tab.member", "safety",
-          side.second,      "tab.logs",       "tab.metrics", "logs",       "branches"};
+          "scenarios",      "view.watch",     "view.logs",   "help",        "theme",
+          "stage.members",  "stage.messages", "stage.links", "stage.write", "transport.start",
+          "transport.play", "speed",          "tab.story",   "tab.member",  "safety",
+          side.second,      "tab.logs",       "tab.metrics", "logs",        "branches"};
       auto from = seen.begin();
       for (const std::string& name : wanted) {
         const auto at = std::find(from, seen.end(), name);
@@ -183,7 +183,8 @@ TEST_SUITE("walking") {
 
   TEST_CASE("F enlarges the selection, and shows everything again") {
     Walker walker;
-    const Rect stage = walker.region("stage");
+    Rect stage = walker.region("stage");
+    stage.cut_right(walker.region("stage.logs").w);
     walker.key(ImGuiKey_2);
     walker.key(ImGuiKey_F);
     EXPECT(walker.zoom() > 1.5F);

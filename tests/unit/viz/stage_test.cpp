@@ -98,7 +98,7 @@ TEST_SUITE("stage") {
     screen.expect_in("commit.1", {"commitIndex 0 → "});
     screen.expect_in("copies.1", {"4 of 7"});
     if (screen.words_in("copies.1").find("S7") == std::string::npos) screen.expect_details({"Counted: S1"});
-    screen.click("member.2");
+    screen.select_server(2);
     const MemberView& follower = screen.frame().members[1];
     const raft::Index match = screen.frame().members[0].status.progress[1].match;
     EXPECT(screen.words_in("match.2").ends_with(" " + std::to_string(match.value()) + "\n"));
@@ -111,7 +111,7 @@ TEST_SUITE("stage") {
     screen.step_to("replies:");
     screen.expect_in("stage.decision", {"is acknowledged"});
     screen.step_to("election timer runs out");
-    screen.expect_in("stage.decision", {"election timeout"});
+    screen.expect_in("stage.decision", {"has not heard from a leader in time"});
     screen.expect_details({"election timer runs out", "timeout "});
     screen.step_to(" restarts.");
     screen.expect_in("stage.decision", {" restarts."});
@@ -235,6 +235,7 @@ TEST_SUITE("stage") {
     EXPECT(screen.has("cargo"));
     screen.click("message." + std::to_string(sent.id));
     EXPECT(screen.view("message") != "0");
+    screen.key(ImGuiKey_Escape);
     screen.click("link.5.4");
     EXPECT(find_link(screen.frame(), raft::NodeId(5), raft::NodeId(4))->cut);
     screen.click("link.5.4");
@@ -296,7 +297,7 @@ TEST_SUITE("stage") {
           screen.resize(size);
           screen.app().look_as("stage=" + arrangement);
           screen.come_to_rest();
-          screen.expect_in("stage.decision", {"commits entry"});
+          screen.expect_in("stage.decision", {"commits x=1 at index "});
           const MemberView& leader = *current_leader(screen.frame());
           // A phone's ring of 15 has no room for cells.
           if (servers == 15 && arrangement == "ring" && size.x < 400) {

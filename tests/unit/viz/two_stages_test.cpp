@@ -107,6 +107,8 @@ TEST_SUITE("two stages") {
     EXPECT(both.right.acts[0].kind == sim::Command::Kind::Put);
     EXPECT(both.left.acts.empty());
 
+    both.click("a.link.1.2");  // closes the buttons of S4
+    EXPECT(both.left.acts.empty());
     both.click("a.link.1.2");
     REQUIRE(both.left.acts.size() == 1);
     EXPECT(both.left.acts[0].kind == sim::Command::Kind::Cut);
@@ -156,7 +158,7 @@ TEST_SUITE("two stages") {
 
   TEST_CASE("Enter presses the focused item of one stage") {
     TwoStages keys;
-    keys.app().ui().focus_on("a.client");
+    keys.app().ui().focus_on("a.stage.write");
     keys.key(ImGuiKey_Enter);
     EXPECT(keys.left.acts.size() == 1);
     EXPECT(keys.right.acts.empty());

@@ -205,7 +205,11 @@ class Viewer {
         says(" keep") || says("Clients have sent") || says("Violated") || !frame.clock)
       return;
     // A narrow caption puts its age before the reason, and then has less room for it.
-    if (is_same && reason != before && !reason.starts_with('(') && !before.starts_with('('))
+    const auto is_cut_from = [](const std::string& part, const std::string& whole) {
+      return whole.starts_with(part.substr(0, part.find("…")));
+    };
+    if (is_same && !is_cut_from(reason, before) && !is_cut_from(before, reason) &&
+        !reason.starts_with('(') && !before.starts_with('('))
       report("a reason changes afterwards", headline + before + "/ " + reason);
     if (is_same) return;
     // The story folds lines that differ only in their numbers.

@@ -322,7 +322,7 @@ class CalloutList {
       rows_.push_back(
           {Kind::Lease,
            lease->left_us > 0 ? "lease: " + text::duration(lease->left_us) + " left" : Words("no lease"),
-           lease->left_us > 0 ? "lease" : "no lease"});
+           lease->left_us > 0 ? "lease: " + text::duration(lease->left_us) : Words("no lease")});
     }
     if (!status_.conf_state.voters_outgoing.empty() && !frame_.read_only && counts_majorities(frame_) &&
         (frame_.cluster == nullptr || !frame_.cluster->bugs.contains(raft::Bug::JointUnion)))

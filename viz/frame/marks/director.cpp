@@ -170,7 +170,7 @@ void Director::direct(const lab::Timeline& timeline, const std::optional<PlayClo
 
   if (!clock) guard_ = {};
   // The caption waits for a picture that is held back. Pause changes nothing, but a step goes to the present at once.
-  if (clock ? guard_.pass(clock_s_, frame) : has_moved) {
+  if (clock ? guard_.pass(clock_s_, frame) : has_moved || shown_->kind == Focus::Kind::None) {
     const Focus& newest = picker_.focus();
     if (shown_ == nullptr || !clock) {
       waiting_.clear();
