@@ -189,6 +189,15 @@ Told about_removal(const sim::World& world, raft::NodeId node) {
   return told;
 }
 
+// A last record that was damaged earlier looks torn too.
+bool has_torn_a_record(const sim::World& world, raft::NodeId node) {
+  using sim::Fault;
+  for (const Fault fault : {Fault::Damaged, Fault::Zeroed, Fault::Misdirected}) {
+    if (world.faults().of(fault) > 0) return false;
+  }
+  return sim::has_torn_tail(*world.disk(node));
+}
+
 bool may_use_lease(const sim::World& world, const sim::Request& request) {
   return request.is_read() &&
          (request.mode == member::ReadMode::Lease || world.config().of(request.at).lease_reads);
@@ -269,7 +278,7 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
                 "Its memory is lost; unsynced writes survive in the page cache."};
       if (command.unsynced == member::Unsynced::Torn)
         return {text(who, " loses power."),
-                sim::has_torn_tail(*world.disk(command.node))
+                has_torn_a_record(world, command.node)
                     ? "It was in the middle of a write, so the last record on its disk is torn."
                     : "If it was writing to its disk, any part of that write may be lost."};
       if (command.unsynced == member::Unsynced::Kept)
