@@ -168,7 +168,7 @@ def test_explore_finishes_or_reaches_its_goal(call):
     call("explore three.json --writes 2", 0, "3 members, ordered links; timeouts 1, writes 2", " distinct, ",
          "Finished: no schedule within these budgets breaks a rule.")
     found = call.json("explore three.json --goal 'S3.commit == 2' --json", 1)["found"]
-    call(f"run {found['file']}", 0, "S3 commits entry 2")
+    call(f"run {found['file']}", 0, "S3 commits x=1 at index 2")
     cut = {**THREE, "actions": [{"at": "1ms", "do": "isolate", "node": "S3"}]}
     call("explore - --from 5ms --goal 'S3.role == leader' --keep-cuts", 0, "cuts kept", input=json.dumps(cut))
 

@@ -267,6 +267,6 @@ def test_explore_leaves_out_timing_and_refuses_priorities(call):
     line = ("explore three.json --set sites=tokyo,virginia --set latency_median=1ms --set sync_median=2ms "
             "--set sync_p99=1s --set apply_median=1ms --goal 'S3.commit == 2'")
     found = call.json(f"{line} --json", 1)["found"]
-    assert "S3 commits entry 2" in call(f"run {found['file']}").stdout
+    assert "S3 commits x=1 at index 2" in call(f"run {found['file']}").stdout
     call.refused(f"{line} --from 500ms", "only from the start")
     call.refused("explore three.json --set S2.priority=1", "priority: expected 0")

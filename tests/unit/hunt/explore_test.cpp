@@ -205,7 +205,7 @@ TEST_CASE("the story of a counterexample has each move, and explains or leaves o
        {"clock stops", "clock runs", "clock jumps", "link changes", "disk settings", "is delayed"})
     EXPECT(story.find(setup) == std::string::npos);
   for (const char* told :
-       {kHowSearchRuns, "--keep-cuts", "S1's heartbeat timer fires.", "S1 commits entry 2"})
+       {kHowSearchRuns, "--keep-cuts", "S1's heartbeat timer fires.", "S1 commits x=1 at index 2"})
     EXPECT(story.find(told) != std::string::npos);
   const auto& actions = found.scenario->actions;
   EXPECT(events.size() >= static_cast<std::size_t>(

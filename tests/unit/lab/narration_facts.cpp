@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "lab/timeline/run.h"
+#include "narration_forecasts.h"
 
 namespace raftarium::lab::facts {
 
@@ -116,8 +117,9 @@ bool read(std::string_view pattern, const std::string& in, std::size_t at, Words
 const std::vector<Sentence>& all_sentences() {
   static const std::vector<Sentence> kAll = [] {
     std::vector<Sentence> list;
-    for (const auto part : {of_violations(), of_the_core(), of_probes(), of_clients(), of_messages(),
-                            of_the_world(), of_waiting(), of_backlogs(), of_mistakes(), of_settings()})
+    for (const auto part :
+         {of_violations(), of_the_core(), of_commits(), of_probes(), of_recoveries(), of_clients(),
+          of_messages(), of_the_world(), of_waiting(), of_backlogs(), of_mistakes(), of_settings()})
       list.insert(list.end(), part.begin(), part.end());
     return list;
   }();
@@ -307,8 +309,10 @@ std::string faults_of(const Scenario& scenario, std::map<std::string, std::size_
   std::string wrong;
   std::size_t count = 0;
   Silence silence(scenario.cluster);
+  Forecasts forecasts;
   const auto check = [&](const sim::World& world, const StoryLine& line) {
     silence.hear(line);
+    forecasts.hear(world, line);
     std::string fault = fault_of({before.world(), world, line, past}, seen);
     if ((line.what + line.why).find("ntry 0") != std::string::npos) fault += "there is no entry 0";
     if (fault.empty()) return;
@@ -335,7 +339,11 @@ std::string faults_of(const Scenario& scenario, std::map<std::string, std::size_
       note_votes(before.world(), after.world(), past);
       note_configuration(after.world(), past);
       note_replication(before.world(), after.world(), past);
+      note_recoveries(after.world(), past);
+      if (const std::string refuted = forecasts.check(after.world()); !refuted.empty())
+        wrong += text(scenario.name, ": the step", refuted);
       for (const StoryLine& line : after.story()) check(after.world(), line);
+      note_followers(after.world(), past);
       note(after.world(), past);
       silence.note(after.world());
     }

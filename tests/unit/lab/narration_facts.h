@@ -62,6 +62,15 @@ struct Past {
   std::map<NodeId, std::map<sim::TimeUs, sim::TimeUs>> syncs{};
   // The matchIndex of each follower at the present leader, and since when it has had that value.
   std::map<NodeId, std::pair<raft::Index, sim::TimeUs>> matches{};
+  // These four include the step that is being checked.
+  raft::EntryId committed{};  // the last entry that any member has known to be committed
+  std::set<raft::Term> won_terms{};
+  std::set<NodeId> overwritten{};  // members that have truncated their logs
+  std::set<NodeId>
+      pre_voted_in_vain{};  // since the last election was won, and without a candidacy afterwards
+  // These two end before that step.
+  std::set<std::pair<NodeId, NodeId>> followed{};  // each member, with each leader that it has had
+  std::set<NodeId> lagged{};                       // members that have lacked a committed entry
 
   std::size_t lineage_number(NodeId node) const {
     return lineage_of.contains(node) ? lineage_of.at(node) : 0;
@@ -95,7 +104,9 @@ struct Sentence {
   bool (*holds)(const Said&);
 };
 std::span<const Sentence> of_the_core();
+std::span<const Sentence> of_commits();
 std::span<const Sentence> of_probes();
+std::span<const Sentence> of_recoveries();
 std::span<const Sentence> of_clients();
 std::span<const Sentence> of_messages();
 std::span<const Sentence> of_violations();
@@ -105,11 +116,17 @@ std::span<const Sentence> of_backlogs();
 std::span<const Sentence> of_mistakes();
 std::span<const Sentence> of_settings();
 
+// Record the last step of `world`: the first before its lines are checked, the second afterwards.
+void note_recoveries(const sim::World& world, Past& past);
+void note_followers(const sim::World& world, Past& past);
+
 // Plays a scenario and checks its whole story. Returns the first wrong lines, or an empty text. `seen` counts
 // sentences by pattern.
 std::string faults_of(const Scenario& scenario, std::map<std::string, std::size_t>& seen);
 
 // Functions that several checks use.
+// Returns the number after the last `word`, or 0.
+std::uint64_t number_after(const std::string& in, const std::string& word);
 // Returns the members named in the line, without the first `from`.
 Nodes named(const StoryLine& line, std::size_t from);
 raft::Status status(const sim::World& world, NodeId node);
@@ -141,6 +158,8 @@ std::string request_words(const sim::Request& request);
 bool acted(const sim::World& world, sim::Command::Kind kind, NodeId node = raft::kNone);
 // True if the voter's pre-vote for this term has reached the line's member.
 bool has_pre_voted(const Said& s, NodeId voter, std::uint64_t for_term);
+// True if the line's member has lacked a committed entry, and now has all that its leader knows of.
+bool has_fetched_missing_entries(const Said& s);
 // Only the paper's leader goes back below matchIndex, for a follower that has lost its log.
 bool may_retry_from(const Said& s, const raft::ProgressView& peer, std::uint64_t index);
 // True if such a message was in flight, or waiting at the receiver, before the step.

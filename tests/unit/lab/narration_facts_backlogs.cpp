@@ -67,7 +67,11 @@ constexpr Sentence kBacklogSentences[] = {
        return peer != nullptr && peer->inflight_full && peer->next <= leader.last_index;
      }},
     {"{S} has caught up.",
-     [](const Said& s) { return s.past.matches.at(s.who()).first >= leader_status(s).hard_state.commit; }},
+     [](const Said& s) {
+       // After an absence, the line comes before the leader has the acknowledgement.
+       if (s.line.why.starts_with("It has every ")) return has_fetched_missing_entries(s);
+       return s.past.matches.at(s.who()).first >= leader_status(s).hard_state.commit;
+     }},
     {"It has acknowledged every committed entry, through index {n}.",
      [](const Said& s) {
        return leader_status(s).hard_state.commit.value() == s.n() &&

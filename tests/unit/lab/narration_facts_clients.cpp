@@ -92,10 +92,6 @@ bool is_linearizable_by_lease(const Said&, const sim::Request& r) {
   return r.by_lease && r.mode == member::ReadMode::Linearizable;
 }
 
-bool returns(const Said& s, const sim::Request& r) {
-  return r.is_read() && r.state == State::Committed && s.words.text.back() == sim::told(r);
-}
-
 bool refused_with(const Said& s, raft::Refusal refusal) {
   return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& event) {
     return event.kind == sim::Event::Kind::RequestRefused && event.refusal == refusal;
@@ -158,6 +154,36 @@ bool is_read_by_index(const Said& s, const sim::Request& r) {
   return !r.by_lease && r.mode != member::ReadMode::Serializable && r.index.value() == s.n();
 }
 
+// True if a write that was acknowledged before the read began is not among the entries that the read saw. After a
+// violation, members may have different entries at one index.
+bool is_stale(const sim::World& world, const sim::Request& read) {
+  const auto& all = world.requests();
+  return std::any_of(all.begin(), all.end(), [&](const sim::Request& write) {
+    return is_hidden_from(read, write) &&
+           (read.index < write.effect_index() || !world.violations().empty());
+  });
+}
+
+template <bool kByLease, bool kFound, bool kStale>
+bool is_result(const Said& s) {
+  const sim::Request* read = request_of(s);
+  return read != nullptr && read->is_read() && read->state == State::Committed &&
+         is_linearizable_by_lease(s, *read) == kByLease && read->found == kFound &&
+         (!kFound || s.words.text.back() == sim::told(*read)) && (!kStale || is_stale(s.after, *read));
+}
+
+// The request that a client has made in this step.
+const sim::Request& asked(const Said& s) { return s.after.requests().back(); }
+
+bool asks_no_leader(const Said& s) {
+  return s.who() == asked(s).at && runs(s.after, s.who()) && role(s.after, s.who()) != raft::Role::Leader;
+}
+
+bool reads_at_leader(const Said& s) {
+  return asked(s).is_read() && asked(s).mode != member::ReadMode::Serializable &&
+         role(s.after, asked(s).at) == raft::Role::Leader;
+}
+
 constexpr Sentence kClients[] = {
     {"A client asks {S} to {*}.",
      [](const Said& s) {
@@ -179,8 +205,32 @@ constexpr Sentence kClients[] = {
      [](const Said& s) { return !s.after.config().uses(raft::DialectOption::ForwardRequests); }},
     {"A follower names the leader that it last heard from (§8).",
      [](const Said& s) { return s.line.what.find(" has redirected ") != std::string::npos; }},
-    {"The client believes that this server is the leader.",
-     [](const Said& s) { return s.after.requests().back().target == raft::kNone; }},
+    // What the server that is asked will do.
+    {"That server answers from its own state, and asks nobody.",
+     [](const Said& s) { return asked(s).is_read() && asked(s).mode == member::ReadMode::Serializable; }},
+    {"{S} is not the leader.", asks_no_leader},
+    {"{S} is not the leader, so it needs a leader's commit index first.",
+     [](const Said& s) {
+       return asks_no_leader(s) && asked(s).is_read() && asked(s).mode != member::ReadMode::Serializable &&
+              s.after.config().uses(raft::DialectOption::ForwardRequests);
+     }},
+    {"A leader appends each write to its log, and sends it to the followers.",
+     [](const Said& s) {
+       const raft::Status leader = status(s.after, asked(s).at);
+       return !asked(s).is_read() && leader.soft_state.role == raft::Role::Leader &&
+              leader.lead_transferee == raft::kNone;
+     }},
+    {"{S} has committed nothing in its term, so the read waits for its first commit (§8).",
+     [](const Said& s) {
+       const raft::HardState now = status(s.after, s.who()).hard_state;
+       return s.who() == asked(s).at && reads_at_leader(s) &&
+              term_at(s.after, s.who(), now.commit.value()) < now.term;
+     }},
+    {"Before a leader answers, a majority must confirm that it still leads.",
+     [](const Said& s) {
+       return reads_at_leader(s) && !s.after.config().of(asked(s).at).lease_reads &&
+              !s.after.config().bugs.contains(raft::Bug::ReadWithoutQuorum);
+     }},
     {"The client has no time left to retry {*}.", [](const Said& s) { return about(s, is_due_too_late); }},
     {"Its deadline comes before the end of its backoff of {t}.",
      [](const Said& s) { return about(s, is_due_then); }},
@@ -230,14 +280,20 @@ constexpr Sentence kClients[] = {
        return about(
            s, [](const Said&, const sim::Request& r) { return r.in_doubt && r.state != State::Committed; });
      }},
-    {"It cannot know whether the write took effect.",
+    {"The client cannot know whether the write took effect.",
      [](const Said& s) {
        return about(s, [](const Said&, const sim::Request& r) { return r.in_doubt && !r.is_read(); });
      }},
-    {"{*} is served from the lease, and returns: {*}.",
-     [](const Said& s) { return about(s, returns) && about(s, is_linearizable_by_lease); }},
-    {"{*} returns: {*}.",
-     [](const Said& s) { return about(s, returns) && !about(s, is_linearizable_by_lease); }},
+    {"The client's {*} is served from the lease, and returns {*}.", is_result<true, true, false>},
+    {"The client's {*} is served from the lease, and finds no value.", is_result<true, false, false>},
+    {"The client's read {*} returns {*}.", is_result<false, true, false>},
+    {"The client's read {*} finds no value.", is_result<false, false, false>},
+    {"Stale read: the client's {*} is served from the lease, and returns {*}.",
+     is_result<true, true, true>},
+    {"Stale read: the client's {*} is served from the lease, and finds no value.",
+     is_result<true, false, true>},
+    {"Stale read: the client's read {*} returns {*}.", is_result<false, true, true>},
+    {"Stale read: the client's read {*} finds no value.", is_result<false, false, true>},
     {"The setting lease_reads replaces ReadIndex with the lease.",
      [](const Said& s) {
        const Nodes all = s.after.members();
@@ -306,7 +362,7 @@ constexpr Sentence kClients[] = {
          });
        });
      }},
-    {"{*} is rejected by the store.",
+    {"The client's {*} is rejected by the store.",
      [](const Said& s) {
        return about(s, [](const Said&, const sim::Request& r) {
          return r.state == State::Committed && !r.succeeded && r.is_conditional();
@@ -328,7 +384,7 @@ constexpr Sentence kClients[] = {
          return r.kind == sim::Request::Kind::Put && took_effect_as(said.after, r, said.n());
        });
      }},
-    {"{*} is acknowledged.",
+    {"The client's {*} is acknowledged.",
      [](const Said& s) {
        return about(s, [](const Said&, const sim::Request& r) {
          return r.state == State::Committed && r.succeeded && !r.is_read();

@@ -1,4 +1,4 @@
-// Sentences about elections, logs, commits and configurations.
+// Sentences about elections, logs and configurations.
 
 #include <algorithm>
 
@@ -44,22 +44,8 @@ bool timer_ran_out(const Said& s) {
   return was.election_elapsed_ticks + jumped_ticks(s, s.line.node) >= was.randomized_election_timeout_ticks;
 }
 
-std::uint64_t number_after(const std::string& in, const std::string& word) {
-  const std::size_t at = in.find(word);
-  return at == std::string::npos ? 0 : std::strtoull(in.c_str() + at + word.size(), nullptr, 10);
-}
-
 bool is_older(std::uint64_t index, std::uint64_t term, std::uint64_t than_index, std::uint64_t than_term) {
   return term != than_term ? term < than_term : index < than_index;
-}
-
-// Returns the members that have an entry, as far as the leader knows.
-Nodes known_holders(const raft::Status& leader, std::uint64_t index) {
-  Nodes have;
-  for (const auto& peer : leader.progress) {
-    if (peer.match.value() >= index) have.push_back(peer.id);
-  }
-  return have;
 }
 
 // True if the candidate's request says that its log ends with this entry.
@@ -185,18 +171,6 @@ bool was_empty(const Said& s) {
 }
 bool is_empty(const Said& s) { return was_empty(s) && still_ends_at(s, 0, 0); }
 
-// The voters that the line's leader counts for the entry that it commits, and that have not saved it.
-Nodes counted_in_vain(const Said& s) {
-  const raft::Status leader = status(s.after, s.line.node);
-  const std::uint64_t index = number_after(s.line.what, "entry ");
-  const raft::Term of_term(number_after(s.line.what, "of term "));
-  Nodes nodes = known_holders(leader, index);
-  std::erase_if(nodes, [&](NodeId node) {
-    return !leader.conf_state.has_voter(node) || has_saved(s.after, node, index, of_term);
-  });
-  return nodes;
-}
-
 // True if no member has applied a later configuration than the line's member.
 bool has_newest(const Said& s) {
   return !runs(s.after, s.line.node) || status(s.after, s.line.node).applied >= s.lineage().newest_at ||
@@ -264,7 +238,7 @@ constexpr Sentence kCore[] = {
     {"It has not heard from a leader in time.", timer_ran_out},
     {"It was forced to time out.",
      [](const Said& s) { return acted(s.after, Kind::Timeout, s.line.node); }},
-    {"A pre-vote only asks whether it could win, and starts no new term.",
+    {"A pre-vote only asks, and starts no new term.",
      [](const Said& s) { return s.after.config().of(s.line.node).pre_vote && !can_raise_terms(s); }},
     {"With this bug switch, even a pre-vote can raise other servers' terms.",
      [](const Said& s) { return s.after.config().of(s.line.node).pre_vote && can_raise_terms(s); }},
@@ -328,16 +302,19 @@ constexpr Sentence kCore[] = {
      [](const Said& s) {
        return role(s.before, s.who()) != raft::Role::Leader && s.n() == s.line.term.value();
      }},
-    {"{*}; its log ends at entry {n} of term {n}.",
+    {"That is {n} of {*}.",
      [](const Said& s) {
-       return s.words.text.front() == share(status(s.after, s.line.node).conf_state, named(s.line, 1)) &&
-              term_at(s.before, s.line.node, s.n(0)).value() == s.n(1) && won_with(s, s.n(0));
+       return std::to_string(s.n()) + " of " + s.words.text.front() ==
+              share(status(s.after, s.line.node).conf_state, named(s.line, 1));
      }},
-    {"{*}; its log is empty.",
+    {"{S} has not heard of it, and still acts as the leader of term {n}.",
+     [](const Said& s) { return leads(s.after, s.who(), s.n()) && s.n() < s.line.term.value(); }},
+    {"The winner's log ends at entry {n} of term {n}.",
      [](const Said& s) {
-       return s.words.text.front() == share(status(s.after, s.line.node).conf_state, named(s.line, 1)) &&
-              status(s.before, s.line.node).last_index.is_zero() && won_with(s, 0);
+       return term_at(s.before, s.line.node, s.n(0)).value() == s.n(1) && won_with(s, s.n(0));
      }},
+    {"The winner's log is empty.",
+     [](const Said& s) { return status(s.before, s.line.node).last_index.is_zero() && won_with(s, 0); }},
     // Refused votes.
     {"{S} ignores {S}'s PreVote for term {n}.", is_left_unanswered<Type::MsgPreVote, Type::MsgPreVoteResp>},
     {"{S} ignores {S}'s RequestVote in term {n}.", is_left_unanswered<Type::MsgVote, Type::MsgVoteResp>},
@@ -492,7 +469,7 @@ constexpr Sentence kCore[] = {
     {"A leader of term {n} becomes a follower when it sees a higher term (§5.1).",
      [](const Said& s) { return term(s.before, s.line.node).value() == s.n(); }},
     // Logs.
-    {"{S} truncates its log from index {n}.",
+    {"{S}'s log is overwritten from index {n} on.",
      [](const Said& s) {
        const raft::Term was = term_at(s.before, s.who(), s.n());
        return appended_and_lost(s, s.who(), s.n()) ||
@@ -505,60 +482,6 @@ constexpr Sentence kCore[] = {
      "entries there (§5.3).",
      [](const Said& s) {
        return overwrites_uncommitted(s) && has_led(s, s.who(), s.n()) && !leads(s.after, s.who(), s.n());
-     }},
-    // Commits.
-    {"{S} commits entry {n} of term {n}.",
-     [](const Said& s) {
-       return status(s.before, s.who()).hard_state.commit.value() < s.n(0) &&
-              status(s.after, s.who()).hard_state.commit.value() >= s.n(0) &&
-              (term_at(s.after, s.who(), s.n(0)).value() == s.n(1) ||
-               status(s.after, s.who()).first_index.value() > s.n(0));
-     }},
-    {"It is known to be replicated on {*}; this also commits all earlier entries.",
-     [](const Said& s) {
-       const raft::Status now = status(s.after, s.line.node);
-       const std::uint64_t index = number_after(s.line.what, "entry ");
-       return s.words.text.front() == share(now.conf_state, known_holders(now, index)) &&
-              s.words.text.front().find("not a majority") == std::string::npos &&
-              counted_in_vain(s).empty() &&
-              (term_at(s.after, s.line.node, index) == now.hard_state.term ||
-               now.first_index.value() > index);
-     }},
-    {"It is known to be replicated on {*}, but its term is older than the leader's, {n}: another leader may still "
-     "overwrite it (§5.4.2).",
-     [](const Said& s) {
-       const raft::Status now = status(s.after, s.line.node);
-       const std::uint64_t index = number_after(s.line.what, "entry ");
-       return s.words.text.front() == share(now.conf_state, known_holders(now, index)) &&
-              term_at(s.after, s.line.node, index) < now.hard_state.term &&
-              now.hard_state.term.value() == s.n();
-     }},
-    {"It is known to be replicated on {*}, which is too few to commit it.",
-     [](const Said& s) {
-       const raft::Status now = status(s.after, s.line.node);
-       const Nodes have = known_holders(now, number_after(s.line.what, "entry "));
-       return s.words.text.front() == share(now.conf_state, have) && !is_majority(now.conf_state, have);
-     }},
-    {"It has counted enough acknowledgements; this also commits all earlier entries.",
-     [](const Said& s) { return s.after.config().bugs.contains(raft::Bug::JointUnion); }},
-    {"It has been acknowledged by {*}, but it is not on the {*} of {S&}.",
-     [](const Said& s) {
-       const raft::Status now = status(s.after, s.line.node);
-       const Nodes& named = s.words.lists.front();
-       return s.words.text[0] ==
-                  share(now.conf_state, known_holders(now, number_after(s.line.what, "entry "))) &&
-              named == counted_in_vain(s) && s.words.text[1] == (named.size() == 1 ? "disk" : "disks");
-     }},
-    {"A majority of the previous configuration has acknowledged it; this also commits all earlier entries.",
-     [](const Said& s) {
-       const raft::ConfState was = status(s.before, s.line.node).conf_state;
-       const raft::Status now = status(s.after, s.line.node);
-       Nodes have = known_holders(now, number_after(s.line.what, "entry "));
-       // The leader no longer tracks members that have just left.
-       for (const NodeId node : s.after.members()) {
-         if (!now.conf_state.has(node)) have.push_back(node);
-       }
-       return is_majority(was, have);
      }},
     // Configurations.
     {"The voters are {Ss} now.",
@@ -639,6 +562,26 @@ constexpr Sentence kCore[] = {
        return status(s.before, s.line.node).conf_state == status(s.after, s.line.node).conf_state;
      }},
     // Snapshots and handovers.
+    {"{S} ignores a snapshot from {S}.",
+     [](const Said& s) {
+       return was_coming(s.before, Type::MsgSnap, s.who(1), s.who(0), [&](const raft::Message& m) {
+         const raft::Index first = status(s.after, s.who()).first_index;
+         // A step that works off a backlog may install another snapshot of the same entries.
+         return first != m.snapshot->index + 1 || first == status(s.before, s.who()).first_index ||
+                caught_up(s, s.who()) || s.before.backlog(s.who()) > 0;
+       });
+     }},
+    {"It was sent in an earlier term than {n}.",
+     [](const Said& s) {
+       return (term(s.after, s.line.node).value() >= s.n() || ended(s, s.line.node)) &&
+              was_coming(s.before, Type::MsgSnap, named(s.line, 1).front(), s.line.node,
+                         [&](const raft::Message& m) { return m.term.value() < s.n(); });
+     }},
+    {"The snapshot has the result of all those entries, so it replaces them.",
+     [](const Said& s) {
+       return ended(s, s.line.node) ||
+              status(s.after, s.line.node).first_index.value() > number_after(s.line.what, "index ");
+     }},
     {"{S} installs a snapshot through index {n}.",
      [](const Said& s) {
        return status(s.before, s.who()).hard_state.commit.value() < s.n() &&
@@ -679,6 +622,11 @@ constexpr Sentence kCore[] = {
 };
 
 }  // namespace
+
+std::uint64_t number_after(const std::string& in, const std::string& word) {
+  const std::size_t at = in.rfind(word);
+  return at == std::string::npos ? 0 : std::strtoull(in.c_str() + at + word.size(), nullptr, 10);
+}
 
 Nodes named(const StoryLine& line, std::size_t from) {
   Nodes nodes;

@@ -69,6 +69,11 @@ constexpr Sentence kProbes[] = {
        return s.after.member(s.who()).storage().snapshot().snapshot->index.value() >= s.n() &&
               role(ended(s, s.who()) ? s.before : s.after, s.who()) == raft::Role::Leader;
      }},
+    {"{S} needs entry {n}, which {S} has compacted away.",
+     [](const Said& s) {
+       return status(s.after, s.who(0)).last_index.value() + 1 == s.n() &&
+              s.n() < status(s.after, s.who(1)).first_index.value();
+     }},
     {"The entries that the follower needs have been compacted.",
      [](const Said& s) {
        // In the same step, the leader may halt, or remove the follower.

@@ -71,7 +71,7 @@ TEST_CASE("the story of random storms is true") {
 
 TEST_CASE("the story is true in storms with wiped candidates, removed candidates and failing disks") {
   std::map<std::string, std::size_t> seen;
-  for (const std::uint64_t seed : {2191U, 2503U, 2822U, 3041U, 4534U, 5905U})
+  for (const std::uint64_t seed : {737U, 2191U, 2503U, 2822U, 3041U, 4534U, 5905U})
     judge(text("storm ", seed), RandomRun(seed).json(), seen);
 }
 
@@ -81,7 +81,7 @@ TEST_CASE(
   judge("storm 3157", RandomRun(3157).json(), seen);
   for (const std::uint64_t seed : {291U, 482U, 1096U, 6518U, 7006U, 8257U, 8949U, 9927U})
     judge(text("paper storm ", seed), RandomRun(seed).on_paper().json(kScenarioVersion), seen);
-  for (const std::uint64_t seed : {618U, 2088U, 2392U})
+  for (const std::uint64_t seed : {618U, 2088U, 2392U, 2820U})
     judge(text("lopsided storm ", seed), RandomRun(seed, seed % 3 == 0).lopsided().json(kScenarioVersion),
           seen);
   for (const char* begin :

@@ -43,7 +43,7 @@ bool told(const Said& s, sim::Event::Kind kind) {
                      [&](const sim::Event& event) { return event.kind == kind; });
 }
 
-// True if members reach exactly those on their side of "{S1, S2} | {S3}".
+// True if members reach exactly those on their side of "S1, S2 | S3".
 bool are_sides(const Said& s) {
   std::vector<Nodes> sides(1);
   const std::string& text = s.words.text.front();
@@ -156,11 +156,28 @@ bool tears_entries(const Said& s) {
          status(world, who(s)).last_index.value() + 1 >= s.words.n.front();
 }
 
+bool has_cut_torn_tail(const Said& s) {
+  const storage::OpenReport& report = s.after.member(who(s)).storage().report();
+  return report.torn.has_value() && report.lost_saves == 0;
+}
+
 constexpr Sentence kWorld[] = {
     {"No effect ({*}): {*}.", [](const Said& s) { return told(s, sim::Event::Kind::ActRefused); }},
     // Processes.
     {"{S} loses power.",
      [](const Said& s) { return runs(s.before, s.who()) && s.after.process(s.who()) == Process::Crashed; }},
+    {"{S} loses power in the middle of a write.",
+     [](const Said& s) {
+       return s.before.sync_ends_us(s.who()).has_value() && s.after.process(s.who()) == Process::Crashed;
+     }},
+    {"It was in the middle of a write, so the last record on its disk is torn.",
+     [](const Said& s) {
+       sim::World restarted = s.after;
+       // A write of only the commit index has no sync of its own.
+       return s.before.disk(who(s))->unsettled() > 0 &&
+              restarted.apply({.kind = Kind::Restart, .node = who(s)}).ok() &&
+              (!runs(restarted, who(s)) || restarted.member(who(s)).storage().report().torn.has_value());
+     }},
     {"If it was writing to its disk, any part of that write may be lost.", done<Kind::Crash>},
     {"Only a part of the record with entry {n} has reached its disk, so that record is torn.",
      tears_entries},
@@ -416,6 +433,15 @@ constexpr Sentence kWorld[] = {
     {"No WAL record is stored there.", done<Kind::Damage>},
     {"Recovery will report: {*}.", done<Kind::Damage>},
     {"{S} has repaired its log: {*}.", [](const Said& s) { return runs(s.after, s.who()); }},
+    {"{S} cuts the torn tail off its log.",
+     [](const Said& s) { return !runs(s.before, s.who()) && has_cut_torn_tail(s); }},
+    {"Checksums show where the last whole write ends.", has_cut_torn_tail},
+    {"Its recovery reports: {*}.",
+     [](const Said& s) {
+       return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& event) {
+         return event.kind == sim::Event::Kind::Recovered && event.text == s.words.text.front();
+       });
+     }},
     {"{S} had not acknowledged anything in the torn record.",
      [](const Said& s) {
        return s.after.member(who(s)).storage().report().torn.has_value() &&

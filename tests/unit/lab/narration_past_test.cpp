@@ -63,7 +63,7 @@ TEST_CASE("a torn write names its entries, and the server that had not acknowled
     {"at_ms": 10, "do": "timeout", "node": "S1"}, {"at_ms": 400, "do": "tear_write", "node": "S3"},
     {"at_ms": 500, "do": "put", "key": "x", "value": "1"}, {"at_ms": 800, "do": "put", "key": "x", "value": "2"},
     {"at_ms": 1000, "do": "restart", "node": "S3"}, {"at_ms": 1000, "do": "tear_write", "node": "S3"}])");
-  const Lines crashes = told(story, "S3 loses power.");
+  const Lines crashes = told(story, "S3 loses power in the middle of a write.");
   REQUIRE(crashes.size() == 2);
   EXPECT(crashes[0].find("Only a part of the record with entry 3 has") != std::string::npos);
   EXPECT(crashes[1].find("Only a part of the record with entries 3 to 4 has") != std::string::npos);
@@ -93,7 +93,8 @@ const char* const kUnsafeLease = R"("seed": 1, "duration_ms": 4000,
     {"at_ms": 1800, "do": "read", "key": "x", "mode": "lease", "through": "S1"}])";
 
 TEST_CASE("a stale read is explained by different election timeouts, not by clocks") {
-  const Lines read = told(true_story_of(kUnsafeLease), "read x (lease) returns: old.");
+  const Lines read =
+      told(true_story_of(kUnsafeLease), "Stale read: the client's read x (lease) returns old.");
   REQUIRE(read.size() == 1);
   CAPTURE(read.front());
   EXPECT(

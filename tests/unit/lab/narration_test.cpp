@@ -59,7 +59,7 @@ TEST_CASE("the story names an election's voters, and why they are enough") {
   l.run_until(1'000'000);
   const StoryLine* won = l.find(" wins term 1 with votes from ");
   REQUIRE(won != nullptr);
-  EXPECT(won->why.find("3 of 5, a majority; its log is empty.") != std::string::npos);
+  EXPECT(won->why.find("That is 3 of 5, a majority. The winner's log is empty.") != std::string::npos);
   EXPECT(won->node == l.world.leader());
   EXPECT(l.find("starts a pre-vote for term 1") != nullptr);
   EXPECT(l.marked(Mark::Kind::Leader) == 1);
@@ -70,10 +70,9 @@ TEST_CASE("a commit is explained by what the leader knows, not by the real state
   l.run_until(1'000'000);
   l.act({.kind = Kind::Put, .key = "x", .value = "5"});
   l.run_until(1'500'000);
-  const StoryLine* commit = l.find("commits entry 2 of term 1");
+  const StoryLine* commit = l.find("commits x=5 at index 2");
   REQUIRE(commit != nullptr);
-  EXPECT(commit->why ==
-         "It is known to be replicated on 3 of 5, a majority; this also commits all earlier entries.");
+  EXPECT(commit->why == "3 of 5 copies were enough, because that is a majority.");
   EXPECT(l.find("write x=5 is acknowledged.") != nullptr);
   EXPECT(l.marked(Mark::Kind::Client) == 1);
   EXPECT(l.marked(Mark::Kind::Commit) >= 2);
@@ -107,7 +106,7 @@ TEST_CASE("the story shows that a cut-off leader steps down and its last entries
   EXPECT(l.find(" is cut.") != nullptr);
   l.act({.kind = Kind::HealAll});
   l.run_until(4'000'000);
-  const StoryLine* overwritten = l.find(sim::name(old) + " truncates its log from index 2.");
+  const StoryLine* overwritten = l.find(sim::name(old) + "'s log is overwritten from index 2 on.");
   REQUIRE(overwritten != nullptr);
   EXPECT(overwritten->why.find("It did not know any of those entries to be committed") !=
          std::string::npos);
@@ -185,7 +184,7 @@ TEST_CASE("a read's answer names its basis: a majority, the leader's lease, or n
       l.story.clear();
       l.act({.kind = Kind::Read, .node = l.world.leader(), .key = "x", .mode = mode});
       l.run_until(l.world.now_us() + 500'000);
-      const StoryLine* line = l.find(" returns: ");
+      const StoryLine* line = l.find(" finds no value.");
       return line == nullptr ? std::string() : line->why;
     };
     using member::ReadMode;

@@ -55,9 +55,10 @@ void expect_story(const Scenario& scenario, const std::vector<std::string>& part
 TEST_CASE("a pre-vote for an earlier term is not told as a majority") {
   Scenario scenario = reported("stale_pre_vote");
   scenario.cluster.version = 7;
-  expect_story(scenario,
-               {"S1 starts an election for term 2. It has counted a late pre-vote that S3 granted for the "
-                "previous term, not for this one."});
+  expect_story(
+      scenario,
+      {"S1 starts an election for term 2. It cannot win: it reaches only 1 of 3 voters, and needs 2. "
+       "It has counted a late pre-vote that S3 granted for the previous term, not for this one."});
 }
 
 TEST_CASE("a transfer that no action asks for has its reason") {
@@ -221,7 +222,7 @@ TEST_CASE("the story does not promise what a bug switch breaks") {
        "S3 rejects S2's RequestVote in term 2. It still holds its vote for S1 from an earlier term.\n"});
   expect_story(
       newest_led_by_s1(R"(, "bugs": ["pre_vote_raises_term"])", R"({"at": "1s", "do": "heal_all"})"),
-      {"even a pre-vote can raise other servers' terms.\n"});
+      {"even a pre-vote can raise other servers' terms. It was forced to time out.\n"});
 }
 
 TEST_CASE("settings that change are told in words and units") {
@@ -276,15 +277,15 @@ TEST_CASE("a lease read before the leader's first lease is confirmed by a majori
             R"(, "lease_reads": true, "heartbeat": "100ms", "latency_min": "2ms", "latency_mean": "0s")",
             base::text(R"({"when": "leaders == 1", "after": "5ms", )", read, R"("x"}, {"at": "3s", )", read,
                        R"("y"})")),
-        {"read x (lease) returns: nothing. A majority confirmed the leader",
-         "read y (lease) returns: nothing. The leader relies on its lease"});
+        {"read x (lease) finds no value. A majority confirmed the leader",
+         "read y (lease) finds no value. The leader relies on its lease"});
   }
 }
 
 TEST_CASE("a linearizable read says so if it was served from the lease") {
   expect_story(
       reported("linearizable_read_from_lease"),
-      {"read x (ReadIndex) is served from the lease, and returns: old. The leader relies on its lease",
+      {"read x (ReadIndex) is served from the lease, and returns old. The leader relies on its lease",
        " The setting lease_reads replaces ReadIndex with the lease.\n"});
 }
 

@@ -93,8 +93,8 @@ TEST_CASE("reads, swaps and loads are reported, written back and checked") {
   const Played played = play(all, [&](const StoryLine& line) { story += line.what + "\n"; });
   for (const Verdict& verdict : played.verdicts) EXPECT_MESSAGE(verdict.met, verdict.expectation);
   for (const char* line : {"to swap x from 1 to 2.", "swap x from 1 to 2 is acknowledged.",
-                           "swap x from 1 to 3 is rejected by the store.", "read x (ReadIndex) returns: 2.",
-                           "read y (local) returns: nothing.",
+                           "swap x from 1 to 3 is rejected by the store.", "read x (ReadIndex) returns 2.",
+                           "read y (local) finds no value.",
                            "2 clients begin to send 8 requests, each after the previous reply."}) {
     CAPTURE(line);
     EXPECT(story.find(line) != std::string::npos);

@@ -66,7 +66,7 @@ TEST_CASE("continues_search: an entry of an older term hides all that follow it"
   EXPECT(told(story, "S1 stops its search for N in term 2 at entry 1 of term 1").size() == 2);
   EXPECT_FALSE(has_line(story, "S1 commits"));
   const auto harmless = run.under("continues_search", "copies > servers / 2");
-  EXPECT(has_line(harmless, "S1 commits entry 3"));
+  EXPECT(has_line(harmless, "S1 commits x=1 at index 3"));
   EXPECT_FALSE(has_line(harmless, "CHANGED RULE"));
 }
 
@@ -97,7 +97,7 @@ TEST_CASE("stops_after_rejection: a deposed leader overwrites an acknowledged en
       {"at": "585ms", "do": "put", "key": "x", "value": "2", "through": "S1"})"};
   const auto story = run.under("stops_after_rejection", "not isStale");
   EXPECT(has_line(story, "S3 rejects an AppendEntries of S1 as stale, but still follows its entries and"));
-  EXPECT(has_line(story, "S3 truncates its log from index 1"));
+  EXPECT(has_line(story, "S3's log is overwritten from index 1 on"));
   EXPECT_FALSE(has_line(story, "S2 truncates"));
   EXPECT_FALSE(has_line(run.under("stops_after_rejection", "isStale"), "truncates"));
 }

@@ -150,7 +150,7 @@ TEST_CASE("without a no-op entry the logs stay, no bug is told, and a read gets 
   const std::string story =
       whole_story_of(*lab::parse_scenario("logs.json", lab::to_json(scenario, false)));
   EXPECT_MESSAGE(story.find("BUG") == std::string::npos, story);
-  EXPECT_MESSAGE(story.find("read x (ReadIndex) returns: 1.1") != std::string::npos, story);
+  EXPECT_MESSAGE(story.find("read x (ReadIndex) returns 1.1") != std::string::npos, story);
   lab::Scenario earlier = scenario;
   sim::use_dialect(sim::BaseDialect::Etcd, earlier.cluster);
   earlier.cluster.no_op_entry = false;
