@@ -14,7 +14,8 @@ def open_window(program, build, tmp_path, request):
     if missing(NEEDED):
         pytest.skip(missing(NEEDED))
 
-    def start(*arguments, size=(1280, 800)):
-        return Desktop(program, arguments, size, tmp_path).for_test(request, build / "pictures")
+    def start(*arguments, size=(1280, 800), all_controls=True):
+        desktop = Desktop(program, arguments, size, tmp_path, all_controls=all_controls)
+        return desktop.for_test(request, build / "pictures")
 
     return start

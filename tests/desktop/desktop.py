@@ -237,6 +237,14 @@ def test_comes_back_with_all_branches(open_window):
     assert (after["digest"], after["branches"]) == (before["digest"], before["branches"])
 
 
+def test_remembers_all_controls(open_window):
+    desktop = open_window(scenario("first_election"), "--paused", all_controls=False)
+    assert "settings.all" not in desktop.until("the suggestions", lambda s: "try.crash" in s["regions"])["regions"]
+    desktop.click("controls")
+    desktop.start_again([scenario("split_brain"), "--paused"])
+    desktop.until("the settings bar", lambda s: "settings.all" in s["regions"])
+
+
 def test_searches_for_two_leaders(open_window):
     desktop = open_window(scenario("first_election"), "--at", "0.6", "--paused")
 

@@ -29,8 +29,11 @@ class Failed(Exception):
 class Desktop:
     """A screen with the program on it."""
 
-    def __init__(self, program, arguments, size, folder, stops=False):
-        """Runs at constant speed. `stops`: pauses at the moments that a scenario explains."""
+    def __init__(self, program, arguments, size, folder, stops=False, all_controls=True):
+        """Runs at constant speed. `stops`: pauses at the moments that a scenario explains.
+
+        `all_controls`: the user has pressed *All controls* in an earlier session.
+        """
         self.size = size
         self.clicked = (-1000, -1000), 0.0  # position and time of the last click
         self.folder = Path(folder)
@@ -51,6 +54,8 @@ class Desktop:
         kept = self.folder / "state" / "raftarium"
         kept.mkdir(parents=True, exist_ok=True)
         (kept / "met").touch()
+        if all_controls:
+            (kept / "controls").write_text("all")
         self.environment = dict(os.environ, DISPLAY=":" + display, LIBGL_ALWAYS_SOFTWARE="1", LP_NUM_THREADS="1",
                                 XDG_STATE_HOME=str(kept.parent))
         # The program reaches only the services and helper programs that a test puts into this folder.

@@ -31,12 +31,12 @@ FUZZ = "12%"
 # ...and a picture only if more than this share of its pixels do. A single button is more than that.
 SHARE = 0.0005
 
-# Scenario, virtual second, tab on a wide window, tab on a narrow one.
+# Scenario, virtual second, tab on a wide window, tab on a narrow one. None: only the main controls are shown.
 MOMENTS = [
-    ("first_election", 0.33, "logs", "member"),
+    ("first_election", 0.33, None, None),
     ("split_brain", 2.8, "space_time", "logs"),
     ("leader_crash", 2.0, "logs", "space_time"),
-    ("split_vote", 0.06, "logs", "story"),
+    ("split_vote", 0.06, None, None),
     ("snapshot_catch_up", 3.0, "clients", "logs"),
     ("slow_disk", 2.0, "disk", "disk"),
     ("fifty_clients", 2.0, "metrics", "metrics"),
@@ -65,11 +65,12 @@ def take(desktop, path, scale):
 def shots(open_window, moment, size):
     """Takes the dark and the light picture of a moment, and yields their paths."""
     name, at_s, wide_tab, narrow_tab = moment
-    desktop = open_window(scenario(name), "--at", str(at_s), "--paused", "--still", size=size)
-    desktop.until("the scenario", lambda s: s["frame"])
     tab = wide_tab if size == WIDE else narrow_tab
-    desktop.click(f"tab.{tab}")
-    desktop.until(f"the tab {tab}", lambda s: s["view"]["tab"] == tab)
+    desktop = open_window(scenario(name), "--at", str(at_s), "--paused", "--still", size=size, all_controls=bool(tab))
+    desktop.until("the scenario", lambda s: s["frame"])
+    if tab:
+        desktop.click(f"tab.{tab}")
+        desktop.until(f"the tab {tab}", lambda s: s["view"]["tab"] == tab)
     desktop.xdotool("mousemove", 2, 2)
     for colours in ("dark", "light"):
         if colours == "light":

@@ -13,7 +13,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from driver import ROOT, Desktop
+from driver import ROOT, Desktop, leader_of
 
 sys.path.insert(0, str(ROOT / "tests"))
 from support.real_cluster import Cluster, reserved_ports  # noqa: E402
@@ -37,7 +37,7 @@ def turns(*answers):
 # Name, scenario or link, virtual second, window size, steps, regions to keep (empty: the whole window).
 PICTURES = [
     ("first_play", NEW_USER, 0.0, WIDE,
-     ["reach 0.8", "click card.leave", "click card.try.0", "reach 1.35", "key space"], []),
+     ["lead 1", "click card.leave", "click stage.write", "reach 1.8", "click try.crash", "lead 2", "key space"], []),
     ("ask", "?answer=longest-log&without&step=5", 0.0, LINK_PREVIEW, [], []),
     ("stage", "split_brain", 2.809, WIDE, [], ["stage", "panel.caption"]),
     ("torn_write", "?answer=wal&step=2", 0.0, WIDE, [], ["stage", "panel.caption"]),
@@ -104,6 +104,8 @@ def perform(desktop, act):
         desktop.xdotool("mousemove", 3, 3)
     elif verb == "reach":  # a virtual second, while time runs
         desktop.until(f"{what} s", lambda s: s["frame"]["time_us"] >= float(what) * 1e6)
+    elif verb == "lead":  # a term, while time runs
+        desktop.until(f"a leader of term {what}", lambda s: leader_of(s) and leader_of(s)["term"] >= int(what))
     else:
         desktop.key(what)
     desktop.until(f"after {act}", lambda s: s["view"]["pictures"] > pictures + 1 and s["view"]["drawn"])
@@ -123,7 +125,7 @@ def take(program, picture):
         arguments = [str(ROOT / "assets" / "scenarios" / f"{scenario}.json"), "--at", str(at_s), "--paused"]
         if scenario == NEW_USER or scenario.startswith("?"):
             arguments = [scenario] if scenario else []
-        desktop = Desktop(program, arguments, size, folder)
+        desktop = Desktop(program, arguments, size, folder, all_controls=scenario != NEW_USER)
         try:
             if scenario == NEW_USER:
                 (Path(folder) / "state" / "raftarium" / "met").unlink()

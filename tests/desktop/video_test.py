@@ -86,6 +86,29 @@ def test_a_video_ends_with_the_image_of_its_last_moment(studio):
     assert magick(studio.folder / "10.png", "-format", "%[hex:p{1,1}]", "info:").startswith(GROUND)
 
 
+def test_the_speed_auto_gives_a_power_failure_and_the_restart_their_captions(studio):
+    """A GIF has no text, so the top line of each frame's caption is compared with that of an image."""
+    (studio.folder / "s.json").write_text("""{"raftarium": 8, "title": "T", "seed": 5, "duration": "2s",
+        "cluster": {"dialect": "paper", "members": 3, "sync_min": "5ms"}, "actions": [
+        {"at": "0s", "do": "timeout", "node": "S1"}, {"at": "200ms", "do": "put", "key": "x", "value": "1"},
+        {"at": "500ms", "do": "tear_write", "node": "S3"}, {"at": "600ms", "do": "put", "key": "x", "value": "2"},
+        {"at": "1.2s", "do": "restart", "node": "S3"}]}""")
+    usual = ["s.json", "--size", "720x320", "--captions"]
+    top_line = ["-crop", "300x24+0+268", "+repage"]
+    done = studio.call(*usual, "--from", "0.55", "--to", "1.35", "--speed", "auto", "--rate", 1, "--out", "a.gif")
+    assert done.returncode == 0, done
+    for at, caption in (("0.681", "S3 loses power in the middle of a write."),
+                        ("1.2", "S3 cuts the torn tail off its log.")):
+        assert caption in studio.texts(*usual, "--at", at)
+        image = studio.make("a.png", *usual, "--scale", 1, "--at", at)
+        differences = magick(studio.folder / "a.gif", "-coalesce", *top_line, "null:", "(", image, *top_line, ")",
+                             "-compose", "difference", "-layers", "composite", "-format", "%[fx:mean] ",
+                             "info:").split()
+        seconds = sum(float(one) < 0.01 for one in differences)
+        assert 2 <= seconds <= 6, (caption, differences)
+    assert done.stdout == f"a.gif: 720x320, {len(differences)} frames from 0.550 s to 1.350 s\n"
+
+
 def test_each_panel_is_drawn_with_its_texts(studio):
     expected = {"stage": "minority: 2 of 5", "stage_and_logs": "x=5", "logs": "x=5", "space_time": "S5",
                 "story": "S4 wins term 2 with votes from S3, S4, S5.", "server": "leader",
@@ -112,7 +135,7 @@ def test_what_people_write_stays_text(studio):
     (studio.folder / "s.json").write_text("""{"raftarium": 2, "title": "T", "duration_ms": 2000,
         "cluster": {"members": 3}, "actions": [{"at_ms": 1500, "do": "put", "key": "<b>&", "value": "é"}]}""")
     texts = studio.texts("s.json", "--captions", "--light")
-    assert "S1 replies: write <b>&=é is acknowledged." in texts, texts
+    assert "The client's write <b>&=é is acknowledged." in texts, texts
     assert any(text.endswith("now 2.000 s") for text in texts), texts
     (studio.folder / "s.json").write_text(r"""{"raftarium": 6, "title": "t", "duration_ms": 1000,
         "actions": [{"at_ms": 500, "do": "put", "key": "k", "value": "\u001b[31m\uffff"}]}""")
@@ -126,6 +149,7 @@ def test_mistakes_are_named_and_leave_the_old_file(studio):
                          '--from: expected a time from 0s to 3600s, such as 1.5s or 150ms, got "soon"'),
                         (["--to", "3000"], "choose a shorter time range or a higher speed"),
                         (["--speed", "nan"], "speed: expected 0.001 to 10"),
+                        (["--speed", "fast"], '--speed: expected auto, or 0.001 to 10, got "fast"'),
                         (["--size", "9000x400"], "width: expected 320 to 4096, got 9000"),
                         (["--at", "1"], "--at is for images"),
                         (["--step", "1"], "only answers and lessons have steps"),
@@ -191,7 +215,7 @@ def test_ffmpeg_makes_webm(studio):
 
 def test_a_step_of_a_lesson_is_drawn(studio):
     texts = studio.texts(ROOT / "assets/lessons/elections.md", "--captions")
-    assert "S1 wins term 4." in texts, texts
+    assert "S1 wins term 4 with votes from S1, S2." in texts, texts
 
 
 @pytest.mark.long

@@ -78,13 +78,24 @@ function discardPixels() {
   };
 }
 
+// As if the user had pressed "All controls" on an earlier visit.
+function rememberAllControls() {
+  try {
+    localStorage['raftarium.controls'] ??= 'all';
+  } catch {
+    // A blank page and a sandboxed frame have no storage.
+  }
+}
+
 // Opens a context whose pages are watched. `complaints` collects their errors, warnings and requests to other hosts.
-// The laboratory's canvas stays black unless `pixels` is set. The other settings are Playwright's.
-export async function watchedContext(browser, origin, { pixels = sharp, ...settings } = {}) {
+// The laboratory's canvas stays black unless `pixels` is set. Without `allControls`, free play opens as on a new
+// device. The other settings are Playwright's.
+export async function watchedContext(browser, origin, { pixels = sharp, allControls = true, ...settings } = {}) {
   const viewport = { width: 1280, height: 800 };
   const context = await browser.newContext({ viewport, deviceScaleFactor, colorScheme: 'dark', ...settings });
   context.setDefaultNavigationTimeout(60_000);
   await context.addInitScript(drawSeldom);
+  if (allControls) await context.addInitScript(rememberAllControls);
   if (!pixels) {
     await context.addInitScript(discardPixels);
     // Two black screenshots would be equal, and pass a comparison.

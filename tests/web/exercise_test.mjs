@@ -31,7 +31,7 @@ test('an exercise is done, handed in and graded', async ({ open, picture }) => {
   const follower = await lab.until('somebody leads', ({ frame }) =>
     frame.members.some(({ role }) => role === 'leader') && frame.members.find(({ role }) => role === 'follower')?.id);
   await lab.click(`member.${follower}`);
-  await lab.click('act.isolate');
+  await lab.click('offer.isolate');
   await lab.until('its term has grown', ({ frame, wanted }) =>
     frame.members.find(({ id }) => id === wanted).term >= 2, follower);
   await lab.press('h');

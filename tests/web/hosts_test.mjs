@@ -180,6 +180,7 @@ test('it works without storage', async ({ origin, context, lab }) => {
     Object.defineProperty(Navigator.prototype, 'serviceWorker', refuse);
   });
   const page = await lab(watched, origin, '?t=600000&paused');
+  await page.click('controls');
   await page.click('theme');
   await page.until('it is light', ({ view }) => !view.dark);
   assert.equal(await page.page.locator('#trouble').isVisible(), false);

@@ -25,17 +25,28 @@ test('a new visitor sees an election, takes the tour, and is not asked again aft
   assert.equal((await lab.regions())['welcome.purpose'], undefined);
 });
 
-test('with reduced motion the election waits, and free play survives a reload', async ({ open }) => {
-  const lab = await open('', { ...small, reducedMotion: 'reduce' });
+test('with reduced motion the election waits, and free play and its controls survive a reload', async ({ open }) => {
+  const lab = await open('', { ...small, reducedMotion: 'reduce', allControls: false });
+  const shown = async () => {
+    await lab.place('try.crash');
+    const regions = await lab.regions();
+    return ['settings.all', 'tab.story', 'tab.logs'].filter((name) => regions[name]);
+  };
   assert.equal((await lab.view()).playing, false);
   await lab.click('transport.play');
   await lab.leader();
   await lab.click('card.leave');
-  await lab.until('all panels', ({ regions }) => regions['panel.top_bar']);
+  assert.deepEqual(await shown(), []);
+  await lab.click('controls');
+  await lab.place('settings.all');
   await lab.page.reload();
   await lab.ready();
   const { scenario, notice } = await lab.view();
   assert.deepEqual([scenario, notice], ['new_cluster', '']);
+  assert.deepEqual(await shown(), ['settings.all', 'tab.story', 'tab.logs']);
+  await lab.open('?scenario=split_brain&paused&controls=few');
+  assert.deepEqual(await shown(), []);
+  assert.equal(await lab.page.evaluate("localStorage.getItem('raftarium.controls')"), 'all');
 });
 
 test('a link to a moment says where that is, and leads to the first lesson', async ({ context, origin, lab }) => {
@@ -60,9 +71,9 @@ test('a link on a card opens in a new tab', async ({ open, origin }) => {
 });
 
 test('a reader of the course returns to the welcome screen, which offers to continue', async ({ open }) => {
-  const lab = await open('', small);
+  const lab = await open('', { ...small, allControls: false });
   await lab.click('card.leave'); // stores a session, which must not hide the course
-  await lab.click('card.try.0');
+  await lab.click('stage.write');
   await lab.click('course');
   await lab.click('course.path');
   await lab.until('the first round', ({ view }) => view.answer === 'invent-copies');

@@ -98,7 +98,7 @@ export async function offersNoFile(lab, subject, link) {
 
 // A first visit, a crash, typed text and a reload.
 export async function visit(browser, origin) {
-  const { context, complaints } = await watchedContext(browser, origin, { ...small, pixels: true });
+  const { context, complaints } = await watchedContext(browser, origin, { ...small, pixels: true, allControls: false });
   const lab = await new Lab(await context.newPage(), origin).open();
   assert.ok((await lab.regions())['welcome.purpose'], 'newcomers are welcomed');
   await lab.open('?t=600000&paused');

@@ -27,6 +27,7 @@ async function decoded({ bytes, type }) {
   const { width, height } = await createImageBitmap(image);
   const context = new OffscreenCanvas(width, height).getContext('2d');
   context.drawImage(image, 0, 0);
+  image.close?.(); // Chromium complains when it collects an open VideoFrame
   const colours = new Set(new Uint32Array(context.getImageData(0, 0, width, height).data.buffer)).size;
   return { width, height, length, isDrawn: colours > 50 };
 }
@@ -38,7 +39,7 @@ async function blank(page, origin, html = '') {
   await page.goto(`${origin}blank`);
 }
 
-test('a picture, a drawing and two films are saved', async ({ open, picture }) => {
+test('a picture, a drawing and three videos are saved', async ({ open, picture }) => {
   const lab = await open('?scenario=split_brain&v=8&t=2800000&paused', { pixels: true });
   const { page } = lab;
   await lab.click('share');
@@ -72,7 +73,12 @@ test('a picture, a drawing and two films are saved', async ({ open, picture }) =
   await field('from').fill('3');
   await field('from').blur();
   await dialog.getByText('to: expected 3 to 3600, got 2.8').waitFor();
+  await field('from').fill('2.796');
+  assert.equal(await field('speed').locator(':checked').textContent(), 'auto');
+  const paced = await read('webm', 'video/webm');
+  assert.ok(paced.isDrawn && paced.length > 0.3, JSON.stringify(paced)); // 1/5× would take 0.1 s
   await field('from').fill('2.7');
+  await field('speed').selectOption('0.2');
   assert.deepEqual(await read('gif', 'image/gif'), { width: 640, height: 360, length: 11, isDrawn: true });
   assert.deepEqual(await read('webm', 'video/webm'), { width: 640, height: 360, length: 0.55, isDrawn: true });
   await picture(lab, 'film-dialog');

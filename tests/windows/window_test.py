@@ -84,6 +84,7 @@ def open_window(installation, build, request):
         if not is_new_user:
             installation.state.mkdir()
             (installation.state / "met").touch()
+            (installation.state / "controls").write_text("all")
         folder = tempfile.mkdtemp(prefix="Aufgabe ä ", dir=installation.top)
         shutil.copytree(installation.folder / "assets", f"{folder}/assets")
         return Screen(installation, arguments, folder, percent).for_test(request, build / "pictures/windows")
@@ -143,7 +144,7 @@ def test_an_exercise_is_solved_submitted_and_graded_on_linux(open_window, cli):
     state = screen.until("a leader", driver.leader_of)
     follower = next(member["id"] for member in state["frame"]["members"] if member["role"] == "follower")
     screen.click(f"member.{follower}")
-    screen.click("act.isolate")
+    screen.click("offer.isolate")
     screen.until("its term has grown", lambda s: driver.member_of(s, follower)["term"] >= 2)
     screen.key("h")
     screen.until("it is solved", lambda s: s["view"]["card"]["button"] == "Next task")
