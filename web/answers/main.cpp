@@ -181,7 +181,7 @@ void write_round(JsonWriter& json, const lab::AnswerRunSpec& spec, const std::st
   const lab::Protocol added = lab::with_lines({}, right ? right->adds : lab::Protocol());
   json.key("round").open('{').field("place", place);
   if (right) json.field("right", right->name);
-  if (spec.puzzle) json.field("task", spec.puzzle->task);
+  if (spec.puzzle && !spec.puzzle->is_open()) json.field("task", spec.puzzle->task);
   write_protocol(json, "before", spec.protocol);
   write_protocol(json, "added", added);
   write_protocol(json, "after", lab::with_lines(spec.protocol, added));
@@ -244,18 +244,6 @@ void write_chapter(JsonWriter& json, const lab::Chapter& chapter) {
   json.close(']').close('}');
 }
 
-// A page is read from top to bottom, so Figure 2 follows the ending, which offers it.
-std::vector<classroom::CourseItem> items_of_story() {
-  constexpr auto kAnswer = classroom::CourseItem::Kind::Answer;
-  const lab::Chapter& story = classroom::invent_raft();
-  std::vector<classroom::CourseItem> items;
-  for (const lab::Answer& answer : story.answers) {
-    items.push_back({kAnswer, answer.id});
-    if (&answer == classroom::ending_of(story)) items.push_back({kAnswer, "figure-2"});
-  }
-  return items;
-}
-
 std::string course_as_json(const std::string& worksheet_file) {
   const auto markdown = json::read_given_file(worksheet_file);
   const auto worksheet = markdown ? lab::parse_chapter(worksheet_file, *markdown) : markdown.error();
@@ -266,7 +254,7 @@ std::string course_as_json(const std::string& worksheet_file) {
   json.close(']').key("worksheet");
   write_chapter(json, *worksheet);
   write_chapter(json.key("story"), classroom::invent_raft());
-  write_items(json, "first_path", items_of_story());
+  write_items(json, "first_path", classroom::first_path());
   return json.close('}').take();
 }
 

@@ -21,14 +21,14 @@ raftarium_embed(NAME chapters FILES ${chapters})
 raftarium_module(
   NAME classroom
   SOURCES
-    puzzle.cpp puzzle_check.cpp puzzle_words.cpp answer_position.cpp played_answer.cpp
+    board.cpp outlook.cpp puzzle.cpp puzzle_check.cpp puzzle_words.cpp answer_position.cpp played_answer.cpp
     answers.cpp answer_check.cpp answer_moves.cpp answer_run.cpp content.cpp content_runs.cpp course.cpp
     exercise_own.cpp exercise_read.cpp submission.cpp judge.cpp lesson_check.cpp library.cpp own_tasks.cpp questions.cpp
     questions_clients.cpp questions_elections.cpp questions_logs.cpp task_set.cpp trial.cpp fairness.cpp former.cpp
     generated_case.cpp repair.cpp director.cpp game.cpp level.cpp level_episodes.cpp shortcuts.cpp turn.cpp
     turn_prompts.cpp turn_rules.cpp reading.cpp retries.cpp mistakes.cpp safeguards.cpp
   HEADERS
-    puzzle.h puzzle_words.h answer_position.h played_answer.h event_budget.h
+    board.h outlook.h puzzle.h puzzle_words.h answer_position.h played_answer.h event_budget.h
     exercise.h fairness.h former.h generated_case.h submission.h lesson_check.h library.h own_tasks.h questions.h
     repair.h task_set.h trial.h game.h level.h shortcuts.h turn.h content.h content_runs.h mistakes.h
     answers.h answer_check.h answer_moves.h answer_run.h course.h handbook.h reading.h

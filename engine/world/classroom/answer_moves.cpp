@@ -23,7 +23,7 @@ NextMove move_after(const lab::AnswerRunSpec& run, AnswerStop at, SliderTour tou
   if (run.has_choice) {
     const std::size_t next = at.variant + 1;
     if (next < run.variants.size() && run.variants[next].is_sequel)
-      return {Kind::Play, first_stop(run, next), "Try another run"};
+      return {Kind::Play, first_stop(run, next), "Next"};
     return {variant.adds.empty() ? Kind::Choose : Kind::Finish};
   }
   if (run.control.empty() || (at.variant != run.usual && tour == SliderTour::One)) return {Kind::Finish};

@@ -52,13 +52,26 @@ base::Status read_choice_in_link(const lab::AnswerRunSpec& run, const lab::LinkP
 
 base::Status read_puzzle_in_link(const lab::Puzzle& puzzle, const lab::LinkParts& link,
                                  AnswerPosition& position) {
-  if (link.has("moves") || link.has("challenge")) {
+  constexpr std::size_t kMaxOnOpenBoard = 2000;
+  const std::size_t most = puzzle.is_open() ? kMaxOnOpenBoard : lab::Puzzle::kMaxMoves;
+  if (link.has("moves") || link.has("challenge") || link.has("off")) {
     position.moves = lab::moves_in_link(link.value("moves"));
-    if (!position.moves || position.moves->size() > lab::Puzzle::kMaxMoves)
-      return base::Error{R"(link: moves: expected up to four moves, as in "crash.S1-timeout.S2")"};
+    if (!position.moves || position.moves->size() > most)
+      return base::Error{base::text("link: moves: expected up to ",
+                                    puzzle.is_open() ? base::grouped(most) : "four",
+                                    R"( moves, as in "crash.S1-timeout.S2")")};
+  }
+  if (link.has("off")) {
+    std::vector<std::string> rounds;
+    for (const lab::BoardSwitch& one : puzzle.switches) {
+      if (one.round == link.value("off")) position.off = rounds.size();
+      rounds.push_back(one.round);
+    }
+    if (rounds.empty()) return base::Error{"link: off: this turn has no switches"};
+    if (!position.off) return wrong_value("off", "one of " + base::listed(rounds, "or"), link.value("off"));
   }
   const auto friends = lab::moves_in_challenge(link.value("challenge"));
-  if (!friends || friends->size() > lab::Puzzle::kMaxMoves)
+  if (!friends || friends->size() > most)
     return base::Error{"link: challenge: the attack in it is damaged; ask for the whole link"};
   position.friends_moves = *friends;
   if (link.has("solver")) {
@@ -67,7 +80,7 @@ base::Status read_puzzle_in_link(const lab::Puzzle& puzzle, const lab::LinkParts
     position.solver = solver == "reader" ? AnswerPosition::Solver::Reader : AnswerPosition::Solver::ShowMe;
   }
   // The last hint names the solution's first move.
-  return read_ordinal(link, "hint", puzzle.hints.size() + 1, position.hint);
+  return read_ordinal(link, "hint", puzzle.is_open() ? 2 : puzzle.hints.size() + 1, position.hint);
 }
 
 }  // namespace
@@ -82,7 +95,7 @@ base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const l
   std::optional<std::size_t> variant;
   base::Status read = read_ordinal(link, "position", run.variants.size(), variant);
   AnswerPosition position{variant.value_or(link.has("without") ? variant_without_rule(run) : run.usual)};
-  for (const char* name : {"moves", "challenge", "solver", "hint"}) {
+  for (const char* name : {"moves", "challenge", "solver", "hint", "off"}) {
     if (link.has(name) && !run.puzzle)
       return base::Error{base::text("link: ", name, ": this answer has no turn")};
   }
@@ -106,6 +119,7 @@ std::string to_link(const lab::Answer& answer, const AnswerPosition& position) {
   const bool is_at_moves = position.moves && position.variant == run.usual &&
                            position.step.value_or(0) + 1 >= run.puzzle->setup.steps.size();
   if (position.step && !is_at_moves) link += base::text("&step=", *position.step + 1);
+  if (position.moves && position.off) link += "&off=" + run.puzzle->switches.at(*position.off).round;
   if (position.moves) link += "&moves=" + lab::to_link(*position.moves);
   if (position.moves && !position.friends_moves.empty())
     link += "&challenge=" + lab::to_challenge(position.friends_moves);

@@ -33,6 +33,9 @@ struct AnswerPosition {
   std::optional<std::size_t> first{};  // "&first=2": the first question is answered as this variant does
   std::set<std::size_t> tried{};       // "&tried=2.4": variants that the reader has seen fail
 
+  // Only on the open board. "&off=invent-disk": the index of the switch.
+  std::optional<std::size_t> off{};
+
   friend bool operator==(const AnswerPosition&, const AnswerPosition&) = default;
 };
 

@@ -40,7 +40,7 @@ base::Result<lab::Scenario> opened_scenario(const std::string& name) {
 
 // Returns false if the step does not end by `until_us`.
 bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs until_us,
-                      EventCounter& events) {
+                      EventCounter& events, lab::SheetRules& rules) {
   const auto is_wanted = [&](const lab::TimedDecision& each) {
     const raft::Decision& decision = each.decision;
     return !decision.ruling && decision.node == step.server &&
@@ -51,6 +51,10 @@ bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs un
     lab::DecisionLog log;
     log.observe_step(run, run.world(), [&] { run.step(); });
     events.count(run.world());
+    rules = {};
+    for (const lab::TimedDecision& each : log.decisions) {
+      if (step.server == raft::kNone || is_wanted(each)) rules.add(each.decision);
+    }
     if ((step.server == raft::kNone ||
          std::any_of(log.decisions.begin(), log.decisions.end(), is_wanted)) &&
         (!step.until || step.until->holds(run.world())))
@@ -171,7 +175,8 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVaria
   for (const lab::AnswerStep& step : variant.steps) {
     const std::size_t number = shown.ends.size() + 1;
     if (!step.rule.empty() && !lab::rule_named(step.rule)) return unknown_rule(step.rule);
-    if (!play_answer_step(run, step, until_us, events))
+    lab::SheetRules rules;
+    if (!play_answer_step(run, step, until_us, events, rules))
       return endless_step(step, number, world, until_us, events);
     for (const lab::StepPoint& point : step.points) {
       if (const std::uint64_t server = std::max(point.server, point.to).value();
@@ -179,7 +184,7 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVaria
         return base::Error{
             base::text("step ", number, " points at a server that does not exist: S", server)};
     }
-    StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us()});
+    StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us(), std::nullopt, rules});
     if (!world.events().empty()) end.event = world.moments();
     if (!end.event) run.run_until(end.time_us, {});
     seek_step_end(timeline, end);

@@ -17,6 +17,7 @@ namespace raftarium::classroom {
 struct StepEnd {
   sim::TimeUs time_us = 0;
   std::optional<std::uint64_t> event{};  // nullopt: after all events of that time
+  lab::SheetRules rules{};               // that act in a round's step
 };
 void seek_step_end(lab::Timeline& timeline, const StepEnd& end);
 

@@ -36,7 +36,7 @@ constexpr std::array<ChapterTasks, 13> kChapterTasks{{
     {"context", "", "best_leader_site"},
 }};
 
-constexpr const char* kFigure2 = "figure-2";  // on the first path it is offered, but never next
+constexpr const char* kFigure2 = "figure-2";
 
 CourseItem answer_item(const std::string& id) { return {CourseItem::Kind::Answer, id}; }
 CourseItem lesson_item(const std::string& name) { return {CourseItem::Kind::Lesson, name}; }
@@ -79,7 +79,7 @@ std::vector<CourseItem> first_path() {
   std::vector<CourseItem> path;
   for (const lab::Answer& answer : invent_raft().answers) {
     path.push_back(answer_item(answer.id));
-    if (answer.run && !answer.run->attack.empty()) path.push_back(answer_item(kFigure2));
+    if (&answer == ending_of(invent_raft())) path.push_back(answer_item(kFigure2));
   }
   return path;
 }
@@ -94,7 +94,7 @@ std::string place_of_round(const lab::Chapter& chapter, const lab::Answer& answe
   std::size_t count = 0;
   bool is_extra = false;
   for (const lab::Answer& one : chapter.answers) {
-    if (one.run && !one.run->attack.empty()) {
+    if (one.run && one.run->is_finale()) {
       if (number > 0) break;
       is_extra = true;
       count = 0;
@@ -107,21 +107,20 @@ std::string place_of_round(const lab::Chapter& chapter, const lab::Answer& answe
 }
 
 const lab::Answer* ending_of(const lab::Chapter& chapter) {
-  const auto attack =
-      std::find_if(chapter.answers.begin(), chapter.answers.end(),
-                   [](const lab::Answer& one) { return one.run && !one.run->attack.empty(); });
+  const auto attack = std::find_if(chapter.answers.begin(), chapter.answers.end(),
+                                   [](const lab::Answer& one) { return one.run && one.run->is_finale(); });
   return chapter.answers.end() - attack > 1 ? &attack[1] : nullptr;
 }
 
 std::string key_of_own_attack(const lab::Answer& round) { return "attack:" + round.id; }
+std::string key_of_broken_rule(const lab::BoardSwitch& rule) { return "broken:" + rule.round; }
 std::string key_of_first_try(const lab::Answer& round) { return "first-try:" + round.id; }
 
 std::optional<CourseItem> next_in_course(const CourseItem& item, bool on_first_path) {
   const bool is_round =
       item.kind == CourseItem::Kind::Answer && find_answer(item.name).chapter == &invent_raft();
   const bool follows_path = on_first_path || is_round || item == lesson_item(kTourLesson);
-  std::vector<CourseItem> order = follows_path ? order_of_path() : order_of_chapters();
-  if (follows_path && item != answer_item(kFigure2)) std::erase(order, answer_item(kFigure2));
+  const std::vector<CourseItem> order = follows_path ? order_of_path() : order_of_chapters();
   const auto at = std::find(order.begin(), order.end(), item);
   return order.end() - at > 1 ? std::optional(at[1]) : std::nullopt;
 }
@@ -134,14 +133,12 @@ std::optional<CourseItem> item_to_continue(const std::vector<std::string>& finis
     for (const std::vector<CourseItem>& order : {order_of_path(), order_of_chapters()}) {
       const auto at = std::find_if(order.begin(), order.end(),
                                    [&](const CourseItem& item) { return item.key() == *key; });
-      // Figure 2 is in both. It counts for the path if the reader has come that way.
+      // Figure 2 is in both. It counts for the path if the reader has come that way: up to release 9, past the finale.
       if (at == order.end() ||
-          (at->name == kFigure2 && is_open(at[-1]) && order.front().name == kTourLesson))
+          (at->name == kFigure2 && order.front().name == kTourLesson && is_open(at[-1]) && is_open(at[-2])))
         continue;
-      const auto is_next = [&](const CourseItem& item) {
-        return is_open(item) && (item.name != kFigure2 || order.front().name != kTourLesson);
-      };
-      if (const auto next = std::find_if(at, order.end(), is_next); next != order.end()) return *next;
+      const auto from = at->name == kFigure2 && order.front().name == kTourLesson ? at - 1 : at;
+      if (const auto next = std::find_if(from, order.end(), is_open); next != order.end()) return *next;
     }
   }
   for (const std::vector<CourseItem>& order : {first_path(), order_of_chapters()}) {

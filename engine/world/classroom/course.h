@@ -29,7 +29,7 @@ inline constexpr std::string_view kUnlistedLessons =
 // Its answers, then its lessons, then its exercises. The tour comes before everything.
 std::vector<CourseItem> items_of(const lab::Chapter& chapter);
 
-// Invent Raft, with Figure 2 after the round that attacks the protocol. Empty unless has_chapters().
+// Invent Raft, with Figure 2 after its ending. Empty unless has_chapters().
 std::vector<CourseItem> first_path();
 bool is_on_first_path(const CourseItem& item);
 // "Round 7 of 10", or after the attack on the protocol "Extra round 1 of 4". Empty for an answer without a choice.
@@ -41,6 +41,7 @@ const lab::Answer* ending_of(const lab::Chapter& chapter);
 // option first.
 std::string key_of_own_attack(const lab::Answer& round);
 std::string key_of_first_try(const lab::Answer& round);
+std::string key_of_broken_rule(const lab::BoardSwitch& rule);  // the same for an attack on the open board
 
 // The next answer or lesson. Returns nullopt after the last one, and if the course or the path lacks the item. The tour
 // leads to the first path.

@@ -40,6 +40,10 @@ std::vector<PlayedAnswer::Option> PlayedAnswer::options() const {
   return found;
 }
 
+const lab::BoardSwitch* PlayedAnswer::switched_off() const {
+  return position.off ? &puzzle().switches.at(*position.off) : nullptr;
+}
+
 lab::Moves PlayedAnswer::moves_so_far() const {
   const std::vector<std::size_t>& firsts = attack->first_steps;
   return {attack->moves.begin(),
@@ -62,15 +66,16 @@ base::Result<PlayedAnswer> play_answer(const lab::Answer& answer, AnswerPosition
   const bool is_usual = position.variant == spec->usual;
   std::optional<Attack> attack;
   if (spec->puzzle && (position.moves || (is_usual && !position.step))) {
-    auto played = play_attack(answer, position.moves.value_or(lab::Moves()));
+    auto played = play_attack(answer, position.moves.value_or(lab::Moves()), position.off);
     // If a teacher's puzzle cannot be played at all, the round's own steps show its failure.
     if (!played && position.moves) return played.error();
     if (played) attack = std::move(*played);
   }
   if (attack) spec->variants[spec->usual] = attack->variant;
+  if (attack && position.moves) position.moves = attack->moves;
   if (attack && !attack->wins && !is_usual)
     return base::Error{"link: position: expected moves that reach the goal before an option is played"};
-  if (attack && attack->wins) meet_attack_with_repair(answer, attack->moves, *spec);
+  if (attack && attack->wins && spec->has_choice) meet_attack_with_repair(answer, attack->moves, *spec);
   auto run = attack && is_usual ? attack->run : run_of(answer, spec->variants[position.variant]);
   if (!run) return run.error();
   if (position.moves && is_usual && !position.step) position.step = run->ends.size() - 1;

@@ -35,13 +35,15 @@ struct PlayedAnswer {
   bool is_at_opening() const {
     return spec->is_round() && position.variant == spec->usual && !position.step;
   }
+  bool is_open_board() const { return attack && puzzle().is_open(); }
   std::vector<Option> options() const;
 
   // These REQUIRE an attack.
   const lab::Puzzle& puzzle() const { return *spec->puzzle; }
   std::size_t prepared_step() const { return puzzle().setup.steps.size() - 1; }  // before the first move
   std::size_t last_step() const { return attack->variant.steps.size() - 1; }
-  lab::Moves moves_so_far() const;  // up to the position's step
+  const lab::BoardSwitch* switched_off() const;  // null if all rules are on
+  lab::Moves moves_so_far() const;               // up to the position's step
 
   // Ends the program if an invariant is broken. Call it after each change of `position`.
   void check_invariants() const;

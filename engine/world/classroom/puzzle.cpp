@@ -1,144 +1,19 @@
 #include "classroom/puzzle.h"
 
 #include <algorithm>
-#include <cstdlib>
-#include <memory>
 #include <utility>
 
 #include "base/text.h"
-#include "classroom/puzzle_words.h"
-#include "classroom/trial.h"
+#include "classroom/board.h"
+#include "classroom/outlook.h"
 
 namespace raftarium::classroom {
 namespace {
 
 using Action = sim::Command::Kind;
 
-// Each move comes this much later than a round number, so that nothing else happens in its instant.
-constexpr sim::TimeUs kMoveOffsetUs = 1;
 // In a cluster without a leader, a move is followed by one election after another.
 constexpr std::size_t kMaxCaptionsOfMove = 12;
-
-// A run of the puzzle's scenario to which moves can be added. It is a value.
-class Board {
- public:
-  // REQUIRES: the scenario has no actions after `at_us`.
-  Board(const lab::Puzzle& puzzle, const lab::Scenario& scenario, sim::TimeUs at_us)
-      : puzzle_(&puzzle),
-        run_(std::make_shared<const lab::Scenario>(scenario)),
-        end_us_(scenario.duration_us),
-        events_(run_.world()) {
-    run_.stop_telling();
-    for (; !is_too_long() && run_.has_due(at_us, {}); events_.count(world())) run_.step();
-    if (!is_too_long()) run_.run_until(at_us, {});
-  }
-
-  const sim::World& world() const { return run_.world(); }
-  const lab::Moves& moves() const { return moves_; }
-  const std::vector<lab::Action>& actions() const { return actions_; }
-  bool has_won() const { return has_won_; }
-  std::uint64_t events() const { return events_.total(); }
-  bool is_too_long() const { return !has_won_ && events() >= lab::kMaxAnswerWorldSteps; }
-
-  lab::Moves possible_moves() const {
-    lab::Moves all;
-    if (has_won_ || is_too_long() || moves_.size() == puzzle_->par) return all;
-    for (const lab::MoveKind& kind : lab::kMoveKinds) {
-      const auto made = std::count_if(moves_.begin(), moves_.end(),
-                                      [&](const lab::Move& one) { return one.action == kind.action; });
-      const auto allows = [&](const lab::Allowance& one) {
-        return one.kind == kind.action && std::cmp_less(made, one.times);
-      };
-      if (std::none_of(puzzle_->allowed.begin(), puzzle_->allowed.end(), allows)) continue;
-      for (const raft::NodeId id : world().members()) {
-        if (kind.action != Action::Drop && makes_sense(kind.action, id)) all.push_back({kind.action, id});
-        for (const raft::NodeId to : world().members()) {
-          if (kind.action == Action::Drop && !commands_of({kind.action, id, to}).empty())
-            all.push_back({kind.action, id, to});
-        }
-      }
-    }
-    return all;
-  }
-
-  // Makes the move, and plays what follows. `teller` may be null.
-  void make(const lab::Move& move, ConsequenceTeller* teller = nullptr) {
-    moves_.push_back(move);
-    const sim::TimeUs at_us = world().now_us() + kMoveOffsetUs;
-    run_.run_until(at_us, {});
-    for (const sim::Command& command : commands_of(move)) {
-      if (run_.act(command)) actions_.push_back({command, at_us});
-    }
-    if (teller != nullptr) teller->tell_move(move, world());
-    const sim::TimeUs wait_us = at_us + puzzle_->wait_us + kMoveOffsetUs;
-    const sim::TimeUs until_us = moves_.size() == puzzle_->par ? std::max(wait_us, end_us_) : wait_us;
-    while (!(has_won_ = puzzle_->goal.reached.holds(world())) && world().now_us() < until_us &&
-           !is_too_long()) {
-      const sim::TimeUs next_us = std::min(until_us, run_.next_due_us({}));
-      teller != nullptr ? teller->play_instant(run_, next_us) : run_.run_until(next_us, {});
-      events_.count(world());
-    }
-  }
-
- private:
-  bool is_cut(raft::NodeId from, raft::NodeId to) const { return world().network().link(from, to).cut; }
-  bool is_isolated(raft::NodeId id) const {
-    const std::vector<raft::NodeId> all = world().members();
-    return std::all_of(all.begin(), all.end(),
-                       [&](raft::NodeId other) { return other == id || is_cut(id, other); });
-  }
-  bool runs(raft::NodeId id) const { return world().process(id) == sim::ProcessState::Running; }
-  bool leads(raft::NodeId id) const {
-    return runs(id) && world().member(id).status().soft_state.role == raft::Role::Leader;
-  }
-
-  // A client writes at whoever acts as a leader, and at any server if nobody does.
-  bool makes_sense(Action action, raft::NodeId id) const {
-    if (action == Action::Restart || !runs(id)) return action == Action::Restart && !runs(id);
-    if (const std::vector<raft::NodeId> all = world().members(); action == Action::Put)
-      return leads(id) ||
-             std::none_of(all.begin(), all.end(), [&](raft::NodeId one) { return leads(one); });
-    if (action == Action::Timeout) return !leads(id);
-    return action == Action::Crash ||
-           (action == Action::Heal ? !commands_of({action, id}).empty() : !is_isolated(id));
-  }
-
-  std::vector<sim::Command> commands_of(const lab::Move& move) const {
-    std::vector<sim::Command> commands;
-    if (move.action == Action::Put) return {put("x", next_value(), move.server)};
-    if (move.action != Action::Drop && move.action != Action::Heal) return {act(move.action, move.server)};
-    for (const auto& [id, flight] : world().flights()) {
-      if (move.action != Action::Drop || flight.from() != move.server || flight.to() != move.to) continue;
-      commands.push_back(act(Action::Drop));
-      commands.back().message = id;
-    }
-    // Other servers that are cut off stay so.
-    for (const raft::NodeId other : world().members()) {
-      if (move.action != Action::Heal || other == move.server || !is_cut(move.server, other) ||
-          !is_isolated(move.server) || (is_isolated(other) && world().members().size() > 2))
-        continue;
-      commands.push_back(act(Action::Heal, move.server, other));
-      commands.push_back(act(Action::Heal, other, move.server));
-    }
-    return commands;
-  }
-
-  std::string next_value() const {
-    std::uint64_t highest = 0;
-    for (std::size_t i = 0; i < world().requests().size(); ++i)
-      highest = std::max<std::uint64_t>(
-          highest, std::strtoull(world().requests()[i].written().c_str(), nullptr, 10));
-    return std::to_string(highest + 1);
-  }
-
-  const lab::Puzzle* puzzle_;
-  lab::Run run_;
-  sim::TimeUs end_us_;
-  EventCounter events_;
-  lab::Moves moves_;
-  std::vector<lab::Action> actions_;
-  bool has_won_ = false;
-};
 
 // The prepared position.
 struct Position {
@@ -154,8 +29,9 @@ void keep_actions_until(lab::Scenario& scenario, sim::TimeUs at_us) {
   scenario.expectations.clear();
 }
 
-base::Result<Position> position_of(const lab::Answer& answer) {
+base::Result<Position> position_of(const lab::Answer& answer, std::optional<std::size_t> off = {}) {
   Position position{answer.run->puzzle->setup, {}};
+  if (off) position.variant.changes = answer.run->puzzle->switches.at(*off).changes;
   auto scenario = given_scenario(answer, position.variant);
   if (!scenario) return scenario.error();
   keep_actions_until(*scenario, lab::kMaxAnswerUs);
@@ -213,6 +89,47 @@ lab::AnswerVariant repaired(const lab::Answer& answer, const Position& position)
   return variant;
 }
 
+// A safety check fails as soon as the wrong server leads, but the harm is plain only once a confirmed write is gone.
+// Returns the moves that bring that about, or none if it takes more than a repaired cluster and one write.
+lab::Moves moves_to_loss(Board board) {
+  const std::size_t made = board.moves().size();
+  const raft::NodeId leader = board.world().leader();
+  lab::Moves wanted;
+  for (const raft::NodeId id : board.world().members())
+    wanted.insert(wanted.end(), {{Action::Restart, id}, {Action::Heal, id}});
+  if (leader != raft::kNone) wanted.push_back({Action::Put, leader});
+  for (const lab::Move& move : wanted) {
+    if (lost_write(board.world()) == nullptr && board.makes_sense(move)) board.make(move);
+  }
+  if (lost_write(board.world()) == nullptr) return {};
+  return {board.moves().begin() + static_cast<std::ptrdiff_t>(made), board.moves().end()};
+}
+
+void add_step(Attack& attack, Consequence told) {
+  attack.run.ends.push_back({told.time_us, std::nullopt, told.rules});
+  attack.variant.steps.push_back({.says = std::move(told.says),
+                                  .points = std::move(told.points),
+                                  .shows_decision = false,
+                                  .details = attack.variant.steps.back().details});
+}
+
+// Returns the rules that have acted.
+lab::SheetRules add_consequences(Attack& attack, Board& board, const lab::Move& move, bool is_open) {
+  ConsequenceTeller teller(board.world(), attack.variant.hidden, is_open);
+  board.make(move, &teller);
+  std::vector<Consequence> told = teller.told();
+  if (told.size() > kMaxCaptionsOfMove) {
+    told.erase(told.begin() + kMaxCaptionsOfMove - 1, told.end() - 1);
+    told.back().says.insert(0, "Later: ");
+  }
+  lab::SheetRules rules;
+  for (Consequence& one : told) {
+    rules.bits |= one.rules.bits;
+    add_step(attack, std::move(one));
+  }
+  return rules;
+}
+
 }  // namespace
 
 const sim::Request* promised_write(const lab::Puzzle& puzzle, const sim::World& world) {
@@ -220,46 +137,45 @@ const sim::Request* promised_write(const lab::Puzzle& puzzle, const sim::World& 
   return puzzle.promise != 0 && puzzle.promise <= requests.size() ? &requests[puzzle.promise - 1] : nullptr;
 }
 
-base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& moves) {
+base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& moves,
+                                 std::optional<std::size_t> off) {
   const lab::Puzzle& puzzle = *answer.run->puzzle;
-  auto position = position_of(answer);
+  auto position = position_of(answer, off);
   if (!position) return position.error();
   Board board(puzzle, position->run.scenario, position->at_us());
-  Attack attack{moves, std::move(position->variant), std::move(position->run)};
+  Attack attack{{}, std::move(position->variant), std::move(position->run)};
   std::vector<lab::AnswerStep>& steps = attack.variant.steps;
   const sim::Names& names = attack.run.scenario.cluster.names;
-  const auto add_step = [&](sim::TimeUs time_us, std::string says, std::vector<lab::StepPoint> points) {
-    attack.run.ends.push_back({time_us});
-    steps.push_back({.says = std::move(says),
-                     .points = std::move(points),
-                     .shows_decision = false,
-                     .details = puzzle.setup.steps.back().details});
-  };
   for (const lab::Move& move : moves) {
+    if (puzzle.is_open() && (board.has_won() || board.is_too_long())) break;
     const lab::Moves possible = board.possible_moves();
-    if (std::find(possible.begin(), possible.end(), move) == possible.end())
+    if (!puzzle.is_open() && std::find(possible.begin(), possible.end(), move) == possible.end())
       return base::Error{base::text("move ", board.moves().size() + 1, ": expected ",
                                     board.has_won()    ? "no more, because the goal is reached"
                                     : possible.empty() ? "no more"
                                                        : "one of " + lab::labels_of(possible, names),
                                     ", got ", move.label(names))};
-    ConsequenceTeller teller(board.world(), attack.variant.hidden);
-    board.make(move, &teller);
+    if (std::max(move.server, move.to).value() > board.world().members().size())
+      return base::Error{base::text("move ", attack.moves.size() + 1, ": expected one of ",
+                                    board.world().members().size(), " servers, got ", move.label(names))};
+    attack.moves.push_back(move);
     attack.first_steps.push_back(steps.size());
-    std::vector<Consequence> told = teller.told();
-    if (told.size() > kMaxCaptionsOfMove) {
-      told.erase(told.begin() + kMaxCaptionsOfMove - 1, told.end() - 1);
-      told.back().says.insert(0, "Later: ");
-    }
-    for (Consequence& one : told) add_step(one.time_us, std::move(one.says), std::move(one.points));
-    if (board.has_won()) {
-      add_step(board.world().now_us(), puzzle.goal.says, steps.back().points);
+    const lab::SheetRules rules = add_consequences(attack, board, move, puzzle.is_open());
+    if (board.has_won() && puzzle.is_open()) {
+      const std::size_t first = steps.size();
+      for (const lab::Move& more : moves_to_loss(board)) add_consequences(attack, board, more, true);
+      if (steps.size() > first)
+        steps[first].says.insert(0, "A safety check has failed. See where that leads: ");
+      add_step(attack, {board.world().now_us(), harm_in_words(board.world()), {}});
+    } else if (puzzle.goal && board.has_won()) {
+      add_step(attack, {board.world().now_us(), puzzle.goal->says, steps.back().points});
     } else if (!board.possible_moves().empty()) {
-      add_step(board.world().now_us(), steps.back().says, {});
+      add_step(attack, {board.world().now_us(), steps.back().says, {}, rules});
     }
   }
   append_actions(attack.run.scenario, board);
   append_actions(*attack.variant.scenario, board);
+  if (puzzle.is_open()) attack.run.events += board.events();
   attack.next = board.possible_moves();
   attack.wins = attack.variant.harms = board.has_won();
   attack.is_too_long = board.is_too_long();

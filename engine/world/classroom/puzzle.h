@@ -3,10 +3,12 @@
 // sequence of moves from its prepared position.
 //
 // Time stands still between the moves. After each one it runs for the puzzle's `wait`, and after the last one to the
-// end of the scenario. It stops as soon as the goal is reached.
+// end of the scenario. It stops as soon as the goal is reached. On the open board it runs until all messages have
+// arrived.
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,8 +32,10 @@ struct Attack {
 
 // REQUIRES for all functions here: the answer's run has a puzzle.
 //
-// The error says that the setup cannot be played, or that a move is not possible.
-base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& moves);
+// The error says that the setup cannot be played, or that a move is not possible. The open board passes over such a
+// move, and ends with the one that wins. `off`: the index of one of its switches.
+base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& moves,
+                                 std::optional<std::size_t> off = {});
 
 // Plays every attack to its end, until `visit` returns false. One that wins early is not continued. The error says that
 // the budget has run out, or that an attack is too long to be judged.

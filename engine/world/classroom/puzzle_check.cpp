@@ -12,12 +12,18 @@ class PuzzleCheck {
   PuzzleCheck(const lab::Answer& answer, EventBudget& budget) : answer_(answer), budget_(budget) {}
 
   std::vector<std::string> run() && {
-    if (check_setup() && check_solution()) check_attacks();
+    if (puzzle().is_open()) {
+      check_switches();
+    } else if (check_setup() && check_solution()) {
+      check_attacks();
+    }
     return std::move(problems_);
   }
 
  private:
   const lab::Puzzle& puzzle() const { return *answer_.run->puzzle; }
+  // NOLINTNEXTLINE(bugprone-unchecked-optional-access): only the open board has none.
+  const lab::Predicate& goal() const { return puzzle().goal->reached; }
   // These return false if the other checks would make no sense.
   bool fail(const std::string& problem) {
     problems_.push_back(problem);
@@ -30,14 +36,31 @@ class PuzzleCheck {
                            : problem + ". A turn leaves out these actions of its scenario: " + actions;
   }
 
+  void check_switches() {
+    for (std::size_t i = 0; i < puzzle().switches.size() && !budget_.is_spent(); ++i) {
+      const lab::BoardSwitch& one = puzzle().switches[i];
+      const auto broken = play_attack(answer_, one.attack, i);
+      const auto whole = play_attack(answer_, one.attack);
+      for (const auto* attack : {&broken, &whole}) budget_.spend(*attack ? (*attack)->run.events : 0);
+      if (!broken || !whole) {
+        fail(one.round + ": " + (broken ? whole : broken).error().message);
+      } else if (!broken->wins || broken->moves != one.attack) {
+        fail(one.round +
+             (broken->wins ? ": the attack wins before its last move" : ": the attack does not win"));
+      } else if (whole->wins) {
+        fail(one.round + ": the attack also wins with the rule on");
+      }
+    }
+  }
+
   bool check_setup() {
     const auto setup = play_attack(answer_, {});
     if (!setup) return fail(with_left_out(setup.error().message));
     budget_.spend(2 * setup->run.events);
     position_us_ = setup->run.ends.back().time_us;
     names_ = setup->run.scenario.cluster.names;
-    if (puzzle().goal.reached.holds(check_steps(setup->variant, setup->run, problems_).world()))
-      return fail("the goal holds before the first move: " + puzzle().goal.reached.text());
+    if (goal().holds(check_steps(setup->variant, setup->run, problems_).world()))
+      return fail("the goal holds before the first move: " + goal().text());
     return true;
   }
 
@@ -47,14 +70,14 @@ class PuzzleCheck {
     const lab::Timeline end = solved->run.at_step(solved->run.ends.size() - 1);
     const sim::World& world = end.world();
     budget_.spend(solved->run.events + 2 * world.steps());
-    const std::string& goal = puzzle().goal.reached.text();
-    check_servers("goal.when", puzzle().goal.reached, world, problems_);
+    const std::string& wanted = goal().text();
+    check_servers("goal.when", goal(), world, problems_);
     for (std::size_t i = 0; i < puzzle().advice.size(); ++i)
       check_servers(base::text("advice[", i, "].if"), puzzle().advice[i].holds, world, problems_);
     if (solved->is_too_long) return fail("solution: " + solved->failure);
     if (!solved->wins)
-      fail(with_left_out(base::text("the solution does not reach the goal: ", goal, "; at the end, ",
-                                    server_states(goal, world))));
+      fail(with_left_out(base::text("the solution does not reach the goal: ", wanted, "; at the end, ",
+                                    server_states(wanted, world))));
     if (puzzle().promise > world.requests().size())
       fail(base::text("promise: expected one of the solution's ", world.requests().size(),
                       " requests, got ", puzzle().promise));

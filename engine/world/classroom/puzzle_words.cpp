@@ -72,7 +72,7 @@ void ConsequenceTeller::add(const char* verb, const std::string& rest, const lab
   const auto same = std::find_if(clauses_.begin(), clauses_.end(),
                                  [&](const Clause& one) { return one.verb == verb && one.rest == rest; });
   if (same == clauses_.end()) return clauses_.push_back({verb, rest, {point}});
-  same->points.push_back(point);
+  if (same->points.back().server != point.server) same->points.push_back(point);
 }
 
 void ConsequenceTeller::compare_roles(raft::NodeId id, const SeenServer& before, const SeenServer& now) {
@@ -126,12 +126,14 @@ void ConsequenceTeller::tell(const sim::World& world, std::string first,
   for (std::size_t i = 0; i < seen_.requests.size(); ++i) {
     const sim::Request& request = world.requests()[i];
     if (request.state == seen_.requests[i] || request.is_read()) continue;
+    rules_.add(lab::SheetRule::Commit, request.state == sim::RequestState::Committed);
     say(request.state == sim::RequestState::Committed
             ? "The client is told that " + assignment_in_words(request) + " is saved."
             : "The client gives up on " + assignment_in_words(request) + '.');
   }
   seen_ = std::move(now);
-  if (!first.empty()) told_.push_back({world.now_us(), std::move(first), std::move(points)});
+  if (!first.empty())
+    told_.push_back({world.now_us(), std::move(first), std::move(points), std::exchange(rules_, {})});
 }
 
 void ConsequenceTeller::tell_move(const lab::Move& move, const sim::World& world) {
@@ -146,6 +148,10 @@ void ConsequenceTeller::tell_move(const lab::Move& move, const sim::World& world
     const bool lacks_writes =
         member.running() && member.status().last_index.is_zero() && !world.requests().empty();
     says = name + (lacks_writes ? " restarts with an empty log." : " restarts.");
+    rules_.add(lab::SheetRule::Restart, !lacks_writes);
+  } else if (move.action == Kind::Drop && is_open_board_) {
+    says = base::text("After the next write or timeout, the network will lose what ", name, " sends to ",
+                      world.name(move.to), '.');
   } else if (move.action == Kind::Drop) {
     says = base::text("The network loses what ", name, " has sent to ", world.name(move.to), '.');
   } else if (move.action != Kind::Timeout) {
@@ -153,7 +159,36 @@ void ConsequenceTeller::tell_move(const lab::Move& move, const sim::World& world
                    : move.action == Kind::Isolate ? " is cut off from the others."
                                                   : " can be reached again.");
   }
+  rules_.add(lab::SheetRule::Timeout, move.action == Kind::Timeout);
   tell(world, std::move(says), {{move.server}});
+}
+
+void ConsequenceTeller::tell_left_out(const lab::Move& move, const sim::World& world) {
+  tell(world,
+       base::text("The move “", move.label(world.config().names),
+                  "” is not possible now, so it is left out."),
+       {});
+}
+
+void ConsequenceTeller::tell_decision(const raft::Decision& decision, const sim::World& world) {
+  using lab::SheetRule;
+  lab::SheetRules acting;
+  acting.add(decision);
+  rules_.bits |= acting.bits;
+  if (decision.ruling || hidden_.votes) return;
+  const auto peer = [&] { return world.name(decision.peer); };
+  if (decision.rule == raft::Rule::Vote) {
+    decision.taken
+        ? add("vote", " for " + peer(), {decision.node})
+        : add("refuse", " " + peer() + (acting.has(SheetRule::Behind) ? ", whose log is behind" : ""),
+              {decision.node});
+  } else if (acting.has(SheetRule::Stale)) {
+    add("reject", " " + peer() + "'s message, because its term is old", {decision.node});
+  } else if (decision.rule == raft::Rule::AppendConsistency && !decision.taken) {
+    add("reject", " " + peer() + "'s message, because the previous entry does not match", {decision.node});
+  } else if (acting.has(SheetRule::OldEntry)) {
+    add("commit", " nothing yet, because the entry is from an older term", {decision.node});
+  }
 }
 
 void ConsequenceTeller::play_instant(lab::Run& run, sim::TimeUs time_us) {
@@ -164,12 +199,7 @@ void ConsequenceTeller::play_instant(lab::Run& run, sim::TimeUs time_us) {
     has_events = has_events || !run.world().events().empty();
   }
   run.run_until(time_us, {});
-  for (const lab::TimedDecision& one : log.decisions) {
-    const raft::Decision& decision = one.decision;
-    if (!hidden_.votes && !decision.ruling && decision.rule == raft::Rule::Vote)
-      add(decision.taken ? "vote" : "refuse",
-          (decision.taken ? " for " : " ") + run.world().name(decision.peer), {decision.node});
-  }
+  for (const lab::TimedDecision& one : log.decisions) tell_decision(one.decision, run.world());
   if (has_events) tell(run.world(), {}, {});
 }
 

@@ -15,16 +15,18 @@ struct Consequence {
   sim::TimeUs time_us = 0;  // after all events of that time
   std::string says;
   std::vector<lab::StepPoint> points;
+  lab::SheetRules rules{};  // that act
 };
 
 // Compares the world before and after each instant, and words what has changed.
 class ConsequenceTeller {
  public:
-  ConsequenceTeller(const sim::World& world, const lab::HiddenParts& hidden)
-      : hidden_(hidden), seen_(look_at(world)) {}
+  ConsequenceTeller(const sim::World& world, const lab::HiddenParts& hidden, bool is_open_board)
+      : hidden_(hidden), is_open_board_(is_open_board), seen_(look_at(world)) {}
 
   // Call it right after the move. It always adds a consequence.
   void tell_move(const lab::Move& move, const sim::World& world);
+  void tell_left_out(const lab::Move& move, const sim::World& world);
   // Plays the run up to this time, before which nothing is due.
   void play_instant(lab::Run& run, sim::TimeUs time_us);
   const std::vector<Consequence>& told() const { return told_; }
@@ -54,14 +56,18 @@ class ConsequenceTeller {
 
   static Seen look_at(const sim::World& world);
   void add(const char* verb, const std::string& rest, const lab::StepPoint& point);
+  void tell_decision(const raft::Decision& decision, const sim::World& world);
   void compare_roles(raft::NodeId id, const SeenServer& before, const SeenServer& now);
   void compare_logs(raft::NodeId id, const SeenServer& before, const SeenServer& now);
   // Ends an instant. `first`: a sentence before those that the changes give.
   void tell(const sim::World& world, std::string first, std::vector<lab::StepPoint> points);
 
   lab::HiddenParts hidden_;
+  bool is_open_board_;
   Seen seen_;
-  std::vector<Clause> clauses_;  // of the present instant
+  // Of the present instant.
+  std::vector<Clause> clauses_;
+  lab::SheetRules rules_;
   std::vector<Consequence> told_;
 };
 

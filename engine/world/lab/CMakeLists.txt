@@ -49,7 +49,7 @@ raftarium_module(
     telling/recoveries.h telling/stalls.h
     timeline/action_tracker.h timeline/causes.h timeline/kept_session.h timeline/moments.h timeline/play.h
     timeline/pending_triggers.h timeline/run.h timeline/timeline.h timeline/trace.h
-    scenario/given_settings.h scenario/overriding_actions.h
+    scenario/sheet_rules.h scenario/given_settings.h scenario/overriding_actions.h
     timeline/difference.h timeline/outcomes.h timeline/history.h timeline/replay_settings.h timeline/leader_changes.h
     telling/rulebook.h telling/counterexamples.h timeline/decisions.h
     telling/action_words.h timeline/action_order.h timeline/present_cluster.h scenario/bug_labels.h

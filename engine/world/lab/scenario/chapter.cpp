@@ -15,6 +15,7 @@ namespace {
 
 constexpr std::size_t kMaxAnswerName = 60;
 constexpr std::size_t kMaxAnswerList = 50;
+constexpr sim::TimeUs kUsualWaitUs = 100'000;  // after a move
 
 // Also tells the line of a value, for mistakes that only show when the run is played.
 class BlockReader : public json::FieldReader {
@@ -204,7 +205,7 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
   AnswerRunSpec& run = *answer.run;
   const AnswerVariant failure = run.variants.front();
   const json::Words of_run{"scenario", "from", "do", "same", "hide", "harm", "steps"};
-  json::Words of_option{"value", "first", "set", "then", "verdict", "adds"};
+  json::Words of_option{"value", "first", "set", "then", "verdict", "adds", "summary", "applies", "partly"};
   of_option.insert(of_option.end(), of_run.begin(), of_run.end());
   run.has_choice = true;
   run.second_question = reader.text(choice, "choice", "second", kMaxWords, false);
@@ -223,6 +224,16 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
     option.name = option.first_answer.empty() ? option.name : option.first_answer + ". " + option.name;
     option.verdict = reader.text(one, path, "verdict", kMaxWords, true);
     option.adds = read_protocol_lines(reader, one, path, answer.id);
+    option.summary = reader.text(one, path, "summary", kMaxAnswerName, false);
+    if (const auto rule = one.contains("applies")
+                              ? reader.choice(one["applies"], path + ".applies",
+                                              json::Words(kSheetRuleNames.begin(), kSheetRuleNames.end()))
+                              : std::nullopt)
+      option.applies = static_cast<SheetRule>(*rule);
+    option.is_partly_right = reader.truth(one, path, "partly").value_or(false);
+    if (option.adds.empty() ? !option.summary.empty() || option.applies : option.is_partly_right)
+      reader.complain(path,
+                      R"(expected "summary" and "applies" only with "adds", and "partly" only without)");
     right += option.adds.empty() ? 0U : 1U;
     run.variants.push_back(option);
     if (!one.contains("then") || !reader.is_object(one["then"], path + ".then", of_run)) continue;
@@ -232,6 +243,7 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
     sequel.changes = option.changes;
     sequel.verdict = option.verdict;
     sequel.adds = option.adds;
+    sequel.is_partly_right = option.is_partly_right;
     if (!one["then"].contains("hide")) sequel.hidden = option.hidden;
     run.variants.push_back(std::move(sequel));
   }
@@ -240,25 +252,31 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
                                          right, " with it"));
 }
 
+Moves read_moves(BlockReader& reader, const json::Json& object, const char* field, std::size_t most) {
+  Moves moves;
+  for (const std::string& text : read_words(reader, object, field, most)) {
+    if (const std::optional<Move> move = parse_move(text, reader.servers().names)) {
+      moves.push_back(*move);
+    } else {
+      reader.complain(field,
+                      R"(expected moves such as "crash S1", "put S1" or "drop S1 S2", got ")" + text + '"');
+    }
+  }
+  return moves;
+}
+
 void read_puzzle_moves(BlockReader& reader, const json::Json& turn, Puzzle& puzzle) {
   ActionWords actions;
   for (const MoveKind& kind : kMoveKinds) {
     for (const std::string& word : kind.spellings()) actions.emplace_back(word, kind.action);
   }
   puzzle.allowed = read_allowances(reader, turn.value("allowed", json::Json()), actions, Puzzle::kMaxMoves);
-  for (const std::string& text : read_words(reader, turn, "solution", Puzzle::kMaxMoves)) {
-    if (const std::optional<Move> move = parse_move(text, reader.servers().names)) {
-      puzzle.solution.push_back(*move);
-    } else {
-      reader.complain("solution",
-                      R"(expected moves such as "crash S1", "put S1" or "drop S1 S2", got ")" + text + '"');
-    }
-  }
+  puzzle.solution = read_moves(reader, turn, "solution", Puzzle::kMaxMoves);
   puzzle.par = puzzle.solution.size();
   if (!turn.contains("solution") || turn["solution"].empty())
     reader.miss("", {"solution"}, R"(expected a "solution" of one to four moves)");
-  constexpr sim::TimeUs kUsualWaitUs = 100'000;
   puzzle.wait_us = reader.time(turn, "", "wait", kMaxAnswerUs).value_or(kUsualWaitUs);
+  puzzle.has_new_keys = reader.truth(turn, "", "new_keys").value_or(false);
 }
 
 void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run,
@@ -267,7 +285,7 @@ void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run
   if (!run.has_choice) return reader.complain("turn", R"(expected a "choice" too)");
   if (!reader.is_object(turn, "turn",
                         {"scenario", "from", "same", "hide", "steps", "task", "goal", "promise", "allowed",
-                         "wait", "solution", "hints", "advice", "stopped"}))
+                         "wait", "solution", "hints", "advice", "stopped", "new_keys"}))
     return;
   AnswerVariant setup = read_option_run(reader, turn, "turn", run.variants.front(), blocks);
   auto goal = read_goal(reader, turn.value("goal", json::Json()), "turn.goal", reader.servers());
@@ -295,6 +313,26 @@ void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run
   if (!reader.is_object(stopped, "turn.stopped", {"from", "steps"})) return;
   puzzle.stopped_from_us = reader.time(stopped, "turn.stopped", "from", kMaxAnswerUs);
   add_answer_steps(reader, stopped, "turn.stopped", puzzle.stopped);
+  run.puzzle = std::make_shared<const Puzzle>(std::move(puzzle));
+}
+
+// The answer's own steps lead to the position.
+void read_open_board(BlockReader& reader, const json::Json& board, AnswerRunSpec& run) {
+  if (!reader.is_object(board, "board", {"context", "switches"})) return;
+  Puzzle puzzle{.setup = run.variants.front(), .wait_us = kUsualWaitUs, .has_new_keys = true};
+  puzzle.context = reader.text(board, "board", "context", kMaxWords, true);
+  const json::Json* list = reader.array(board, "board", "switches", kMaxAnswerList);
+  for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {
+    const json::Json& one = (*list)[i];
+    const std::string path = json::FieldReader::item("board.switches", i);
+    if (!reader.is_object(one, path, {"round", "set", "without", "hint", "attack"})) continue;
+    const auto text = [&](const char* field) { return reader.text(one, path, field, kMaxWords, true); };
+    BoardSwitch& added = puzzle.switches.emplace_back(
+        BoardSwitch{text("round"), text("set"), text("without"), text("hint")});
+    reader.within(path, [&] { added.attack = read_moves(reader, one, "attack", kMaxAnswerList); });
+    if (added.attack.empty()) reader.complain(path, R"(expected an "attack" of one move or more)");
+  }
+  if (!puzzle.is_open()) return reader.complain("board", R"(expected a list of "switches")");
   run.puzzle = std::make_shared<const Puzzle>(std::move(puzzle));
 }
 
@@ -336,11 +374,12 @@ void read_answer_run(BlockReader& reader, const json::Json& root, Answer& answer
   add_answer_steps(reader, root, "", run.variants.front().steps);
 
   std::string field;
-  for (const char* control : {"switch", "slider", "choice", "attack"}) {
+  for (const char* control : {"switch", "slider", "choice", "attack", "board"}) {
     if (!root.contains(control)) continue;
     if (!field.empty()) return reader.complain(field, base::text("expected no \"", control, "\" too"));
     field = control;
   }
+  if (field == "board") return read_open_board(reader, root[field], run);
   const json::Words fields = field == "slider" ? json::Words{"label", "positions"}
                              : field == "choice"
                                  ? json::Words{"label", "second", "options"}
@@ -355,8 +394,8 @@ void read_answer_run(BlockReader& reader, const json::Json& root, Answer& answer
 
 void read_answer_fields(BlockReader& reader, const json::Json& root, Answer& answer,
                         const std::vector<Scenario>& blocks) {
-  json::Words fields{"open",   "from",   "do",     "stage", "show", "details", "steps", "switch",
-                     "slider", "choice", "attack", "set",   "adds", "hide",    "harm",  "turn"};
+  json::Words fields{"open",   "from",   "do",  "stage", "show", "details", "steps", "switch", "slider",
+                     "choice", "attack", "set", "adds",  "hide", "harm",    "turn",  "board"};
   const auto is_given = [&](const std::string& field) { return root.contains(field); };
   if (!answer.run && std::any_of(fields.begin(), fields.end(), is_given)) answer.run.emplace();
   fields.insert(fields.begin(),
@@ -527,6 +566,19 @@ base::Result<Chapter> parse_chapter(const std::string& file, std::string_view ma
     if (!answer) mistakes.push_back(answer.error().message);
   }
   carry_over_rounds(chapter);
+  for (const Answer& answer : chapter.answers) {
+    if (!answer.run || !answer.run->puzzle) continue;
+    for (const BoardSwitch& one : answer.run->puzzle->switches) {
+      const auto is_its_round = [&](const Answer& round) {
+        return round.id == one.round && round.run && round.run->has_choice &&
+               !round.run->right_option()->summary.empty();
+      };
+      if (std::none_of(std::as_const(chapter.answers).data(), &answer, is_its_round))
+        mistakes.push_back(base::text(file, ": \"", answer.question,
+                                      R"(": board: expected an earlier round with a "summary", got ")",
+                                      one.round, '"'));
+    }
+  }
   if (mistakes.empty()) return chapter;
   std::string all;
   for (const std::string& mistake : mistakes) all += (all.empty() ? "" : "\n") + mistake;

@@ -30,6 +30,7 @@
 #include "lab/scenario/lesson.h"
 #include "lab/scenario/moves.h"
 #include "lab/scenario/scenario.h"
+#include "lab/scenario/sheet_rules.h"
 #include "lab/scenario/stage_details.h"
 
 namespace raftarium::lab {
@@ -94,19 +95,33 @@ struct AnswerVariant {
   bool is_sequel = false;              // a second run with the option of the variant before it
   std::string verdict{};               // why the option is wrong or right
   Protocol adds{};                     // empty unless it is right
+  std::string summary{};               // of `adds`, for the sheet; may be empty
+  std::optional<SheetRule> applies{};  // lights that line
+  bool is_partly_right = false;        // it fails, but counts as no mistake
   // If the choice asks two questions: the option's answers to them. Its name has both.
   std::string first_answer{};
   std::string second_answer{};
 };
 
+// Takes one round's repair out of the finished protocol.
+struct BoardSwitch {
+  std::string round;    // its id
+  std::string changes;  // of settings
+  std::string without;  // what a server does then, in a sentence
+  std::string hint;
+  Moves attack{};
+};
+
 // The reader's turn in a round: a prepared position, a goal and a few moves. classroom/puzzle.h plays it.
+//
+// The open board is a puzzle with switches. It allows all moves, in any number, and any violation of safety wins.
 struct Puzzle {
   static constexpr std::size_t kMaxMoves = 4;
 
-  AnswerVariant setup;  // its last step is the position
-  Goal goal;
-  std::string task{};       // "make your protocol lose x = 9."
-  std::size_t promise = 0;  // the number of the write that the attack loses; 0: none
+  AnswerVariant setup;         // its last step is the position
+  std::optional<Goal> goal{};  // nullopt on the open board
+  std::string task{};          // "make your protocol lose x = 9."
+  std::size_t promise = 0;     // the number of the write that the attack loses; 0: none
   std::vector<Allowance> allowed{};
   std::size_t par = 0;  // the number of moves
   sim::TimeUs wait_us = 0;
@@ -116,6 +131,13 @@ struct Puzzle {
   // How the right option stops any winning attack, and where playing begins if not at the position.
   std::vector<AnswerStep> stopped{};
   std::optional<sim::TimeUs> stopped_from_us{};
+  bool has_new_keys = false;  // each of the reader's writes goes to a key of its own, and not to x
+
+  // Of the open board.
+  std::vector<BoardSwitch> switches{};
+  std::string context{};  // for a reader who has played none of the rounds
+
+  bool is_open() const { return !switches.empty(); }
 };
 
 struct AnswerRunSpec {
@@ -136,7 +158,9 @@ struct AnswerRunSpec {
   std::string settings;  // of all variants, one per line
   Protocol protocol;     // when the round begins
 
-  bool is_round() const { return has_choice || !attack.empty(); }
+  // It attacks the finished protocol, by the search or on the open board.
+  bool is_finale() const { return !attack.empty() || (puzzle && puzzle->is_open()); }
+  bool is_round() const { return has_choice || is_finale(); }
   const AnswerVariant* right_option() const;  // null without a choice
 };
 

@@ -1,0 +1,56 @@
+#pragma once
+// Board: a run of a puzzle's scenario to which moves can be added. It is a value.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "classroom/event_budget.h"
+#include "classroom/puzzle_words.h"
+#include "lab/scenario/chapter.h"
+#include "lab/timeline/run.h"
+
+namespace raftarium::classroom {
+
+class Board {
+ public:
+  // REQUIRES: the scenario has no actions after `at_us`.
+  Board(const lab::Puzzle& puzzle, const lab::Scenario& scenario, sim::TimeUs at_us);
+
+  const sim::World& world() const { return run_.world(); }
+  const lab::Moves& moves() const { return moves_; }
+  const std::vector<lab::Action>& actions() const { return actions_; }
+  bool has_won() const { return has_won_; }
+  std::uint64_t events() const { return events_.total(); }
+  bool is_too_long() const { return !has_won_ && events() >= lab::kMaxAnswerWorldSteps; }
+
+  lab::Moves possible_moves() const;
+  // Whether the move would do anything, even if the puzzle does not allow it.
+  bool makes_sense(const lab::Move& move) const;
+  // Makes the move, and plays what follows. `teller` may be null.
+  void make(const lab::Move& move, ConsequenceTeller* teller = nullptr);
+
+ private:
+  bool is_cut(raft::NodeId from, raft::NodeId to) const { return world().network().link(from, to).cut; }
+  bool is_isolated(raft::NodeId id) const;
+  bool runs(raft::NodeId id) const { return world().process(id) == sim::ProcessState::Running; }
+  bool leads(raft::NodeId id) const;
+  bool is_in_force(const lab::Move& fault) const;
+  std::vector<sim::Command> commands_of(const lab::Move& move) const;
+  std::vector<sim::Command> commands_for_faults() const;
+  sim::Command next_write(raft::NodeId through) const;
+  void carry_out(const std::vector<sim::Command>& commands);
+  void play_until(sim::TimeUs time_us, ConsequenceTeller* teller);
+  void make_on_open_board(const lab::Move& move, ConsequenceTeller* teller);
+
+  const lab::Puzzle* puzzle_;
+  lab::Run run_;
+  sim::TimeUs end_us_;
+  EventCounter events_;
+  lab::Moves moves_;
+  lab::Moves faults_;  // on the open board: the moves "isolate" and "drop" that are in force
+  std::vector<lab::Action> actions_;
+  bool has_won_ = false;
+};
+
+}  // namespace raftarium::classroom

@@ -1,0 +1,36 @@
+#pragma once
+// Outlook: who could win an election, and who has the confirmed writes. With Raft's rules, everyone who could win has
+// them all. That is Leader Completeness (§5.4.3).
+
+#include <string>
+#include <vector>
+
+#include "sim/world.h"
+
+namespace raftarium::classroom {
+
+// An election here is one in a new term, after all servers have been restarted and reconnected.
+struct Prospect {
+  bool could_win = false;
+  bool is_down = false;
+  bool loses_log = false;                // in the restart that it needs
+  std::vector<raft::NodeId> refusing{};  // the voters that find its log behind theirs
+  std::string lacks{};  // the first confirmed write that it does not have, as "x=1"; empty: none
+};
+
+struct Outlook {
+  std::string confirmed;  // the newest write that a client was told is saved, as "y=2"; empty: none
+  std::vector<Prospect> servers;
+
+  // The first server that could win without a confirmed write, or kNone.
+  raft::NodeId threat() const;
+};
+
+// By the rules in force. REQUIRES for all functions here: no log is compacted, and all servers are voters.
+Outlook outlook_of(const sim::World& world);
+// The first confirmed write that no server has any more, or null.
+const sim::Request* lost_write(const sim::World& world);
+// What is broken, in the words of the story. REQUIRES: a write is lost, or the world has a violation.
+std::string harm_in_words(const sim::World& world);
+
+}  // namespace raftarium::classroom
