@@ -15,6 +15,7 @@ struct AnswerCard : classroom::AnswerPlace {
   std::shared_ptr<const classroom::Reading> reading{};     // null if it is read in the course
   std::shared_ptr<const lab::AnswerRunSpec> played_run{};  // PlayedAnswer::spec; null until it has played
   const lab::Answer* linked_from = nullptr;  // the course's answer whose text has led to this round
+  lab::SheetRules acting{};                  // in the present step
 
   bool is_built_in() const { return reading == nullptr || reading->own == nullptr; }
   // Another answer of its reading, or else of the course.

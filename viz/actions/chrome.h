@@ -68,6 +68,13 @@ struct Card {
     std::size_t par;
     bool has_failed = false;
     bool is_playing = false;  // the consequences of a move
+    // Of the open board.
+    bool is_open = false;
+    bool has_won = false;
+    bool is_rule_off = false;
+    bool is_for_stranger = false;  // the reader has played none of the rounds
+    std::string argument{};        // why it cannot be won, or why it can
+    bool warns = false;            // a server without a confirmed write could win
   };
   std::uint64_t id = 0;   // unique
   std::string part_of{};  // heading above the title; may be empty
@@ -108,6 +115,7 @@ struct Card {
   bool harms = false;     // the step shows what goes wrong without a rule
   bool finishes = false;  // the main button leaves the answer
   std::optional<Puzzle> puzzle{};
+  bool can_dare = false;  // there is a puzzle to share without its solution
 };
 
 struct Chrome {

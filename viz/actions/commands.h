@@ -129,7 +129,7 @@ using Opening = std::variant<OpenScenario, OpenExperiment, OpenAnswer, OpenLesso
                              ChooseFiles, ShareAssignment, SetStudent, SwitchStudent, Submit, FileCommand,
                              OpenCourseItem, ShowMechanism>;
 
-enum class CardButton : std::uint8_t { Next, Back, Leave, Hint };
+enum class CardButton : std::uint8_t { Next, Back, Leave, Hint, StartOver, GiveUp };
 struct ChooseAnswer { std::size_t index; };
 struct WriteAnswer { std::string text; };
 struct GoToStep { std::size_t index; };
@@ -138,7 +138,7 @@ using CardCommand = std::variant<CardButton, ChooseAnswer, WriteAnswer, GoToStep
 struct Undo {};
 struct Redo {};
 struct ToMoment { Direction direction; };  // that the scenario or the lesson comments on
-struct Share {};
+struct Share { bool dares = false; };  // a puzzle without its solution
 struct ShareExercise { std::string file; std::string json; };  // saves it, and copies a link for students
 struct Export { std::string word; };  // of kExports (exports.h)
 struct ToggleTheme {};

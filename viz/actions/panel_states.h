@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "classroom/outlook.h"
 #include "classroom/task_set.h"
 #include "lab/scenario/moves.h"
 #include "lab/scenario/stage_details.h"
@@ -268,6 +269,7 @@ struct Guidance {
   std::optional<lab::Moves> moves;  // set in the reader's turn: the only actions that the stage offers
   std::string promise;              // what a client was told: "x=9 is saved"; may be empty
   bool is_promise_broken = false;
+  std::optional<classroom::Outlook> outlook;  // set on the open board
 
   const Traits& traits() const { return kTraits.at(static_cast<std::size_t>(mode)); }
   bool leads() const { return traits().leads; }

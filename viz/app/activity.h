@@ -33,6 +33,8 @@ class Activity : public FrameFilter {
   virtual void back() {}
   virtual void leave() {}
   virtual void hint() {}
+  virtual void start_over() {}
+  virtual void give_up() {}
   virtual void choose(std::size_t /*answer*/) {}
   virtual void write(const std::string& /*answer*/) {}
   virtual void searched(const std::string& /*report*/, bool /*done*/) {}
@@ -96,7 +98,10 @@ class Activity : public FrameFilter {
   struct SharedPosition {
     std::string query;
     std::string remark;
+    std::string answer{};  // the built-in one that it is in, if that is not the open task
   };
+  // Of a puzzle at its start, with the reader's attack hidden in it. REQUIRES: Card::can_dare.
+  virtual SharedPosition position_to_dare() const { return {}; }
   virtual SharedPosition position_to_share() const {
     return {position_in_link(), step() > 0 ? "It opens step " + std::to_string(step() + 1) + '.' : ""};
   }

@@ -28,6 +28,10 @@ void AnswerActivity::begin() {
   open_run();
   presents_ = bench().selection().presenting;
   if (played_) return approach(position().step ? Arrival::AtOnce : Arrival::Plays);
+  if (const lab::Answer* board = host_.search ? board_before() : nullptr) {
+    if (const auto scenario = classroom::scenario_of_answer(*board, board->run->variants.front()))
+      begin_search(scenario->cluster);
+  }
   // A class gets the question before its answer.
   if (presents_ && card_.answer->question.ends_with('?')) return enter(Phase::Ready);
   arrive();
@@ -37,6 +41,11 @@ void AnswerActivity::end() {
   if (search_progress_) host_.search("");
   StepPlayer::end();
   bench().selection().stage.rows = had_rows_;
+}
+
+const lab::Answer* AnswerActivity::board_before() const {
+  const bool is_ending = card_.is_built_in() && card_.answer == classroom::ending_of(*card_.chapter);
+  return is_ending ? std::prev(card_.answer) : nullptr;
 }
 
 // Also takes back what the user has done.
@@ -56,7 +65,8 @@ void AnswerActivity::open_run() {
 }
 
 void AnswerActivity::go(classroom::AnswerPosition to, Arrival arrival) {
-  const bool is_same_run = to.variant == position().variant && to.moves == position().moves && to.step;
+  const bool is_same_run = to.variant == position().variant && to.moves == position().moves &&
+                           to.off == position().off && to.step;
   if (is_same_run) {
     played_->position = std::move(to);
   } else if (auto played = classroom::play_answer(*card_.answer, std::move(to))) {
@@ -116,7 +126,9 @@ classroom::NextMove AnswerActivity::next_move() const {
 
 void AnswerActivity::arrive() {
   using Kind = classroom::NextMove::Kind;
-  const Kind next = played_ ? next_move().kind : Kind::Finish;
+  Kind next = played_ ? next_move().kind : Kind::Finish;
+  if (is_open_board() && next == Kind::Finish)
+    next = Kind::Choose;  // it ends only when the reader gives up
   if (next == Kind::Finish && card_.is_built_in()) work_.note_followed(item().key());
   if (next == Kind::Finish && card_.reading != nullptr &&
       card_.reading->after(*card_.answer).answer == nullptr)
@@ -128,6 +140,7 @@ void AnswerActivity::arrive() {
 }
 
 const char* AnswerActivity::label_of_finish() const {
+  if (board_before() != nullptr) return "Read the paper's summary";
   if (card_.reading != nullptr) {
     const lab::Answer* next = card_.reading->after(*card_.answer).answer;
     if (next == nullptr) return bench().chrome().set ? text::kNextTask : kToContents;
@@ -138,7 +151,8 @@ const char* AnswerActivity::label_of_finish() const {
   if (!next) return kToContents;
   if (next->kind != item().kind) return "Start the lesson";
   const lab::Answer& answer = *classroom::find_answer(next->name).answer;
-  if (answer.run && answer.run->has_choice) return card_.answer->run ? "Next round" : "Extra rounds";
+  if (answer.run && answer.run->has_choice)
+    return card_.chapter == &classroom::invent_raft() ? "Next round" : "Extra rounds";
   return is_on_path ? "Continue" : "Next question";
 }
 
@@ -173,13 +187,16 @@ Card AnswerActivity::make_card() const {
   } else if (phase() == Phase::Ready) {
     card.button = "Show the answer";
   }
+  if (board_before() != nullptr)
+    describe_ending(search_progress_, verdict_, bench().chrome().can_share, card);
   if (!scene()) return card;
   const bool is_playing = phase() == Phase::Running;
-  describe_round(*card_.answer, *played_,
-                 {is_playing, is_playing ? !bench().playback().playing() : is_holding_,
-                  bench().selection().presenting ? std::optional(highlighted_) : std::nullopt,
-                  offers_search(), search_progress_, verdict_},
-                 card);
+  describe_round(
+      *card_.answer, *played_,
+      {is_playing, is_playing ? !bench().playback().playing() : is_holding_,
+       bench().selection().presenting ? std::optional(highlighted_) : std::nullopt, offers_search(),
+       search_progress_, verdict_, is_stranger(), bench().selection().guide.outlook},
+      card);
   return card;
 }
 
@@ -190,6 +207,9 @@ void AnswerActivity::show_step() {
     card_.played_run = played_->spec;
   }
   card_.steps_seen = std::max(card_.steps_seen, step() + 1);
+  card_.acting =
+      scene() && phase() != Phase::Ready && phase() != Phase::Running ? target().rules : lab::SheetRules();
+  if (is_round()) show_promise();
   Selection& selection = bench().selection();
   selection.answer = std::make_shared<const AnswerCard>(card_);
   selection.guide.moves.reset();
@@ -255,10 +275,12 @@ void AnswerActivity::open_previous() {
 }
 
 void AnswerActivity::hint() {
+  if (board_before() != nullptr) return bench().steer(cmd::Share{true});
   if (played_ && !hint_in_round()) go(classroom::first_stop(spec(), stop().variant), Arrival::Plays);
 }
 
 void AnswerActivity::choose(std::size_t number) {
+  if (is_open_board()) return flip_switch(number);
   if (is_round()) return choose_option(number);
   if (!played_ || number >= spec().variants.size() || number == stop().variant) return;
   const std::size_t unseen = step() + (phase() == Phase::Running ? 0 : 1);
@@ -307,6 +329,11 @@ void AnswerActivity::trim(Frame& frame) const {
   const auto& hidden = bench().selection().guide.round;
   if (!hidden) return;
   hide_uninvented(*hidden, frame);
+  if (const auto& outlook = bench().selection().guide.outlook; outlook && phase() != Phase::Detour) {
+    for (std::size_t i = 0; i < outlook->servers.size(); ++i) {
+      if (outlook->servers[i].loses_log) frame.members.at(i).entries.clear();
+    }
+  }
   // A screen reader would announce the scenario's title, which names the failure, and tell the rules of later rounds.
   frame.scenario_title = card_.answer->question;
   if (phase() != Phase::Detour) frame.story.clear();
@@ -327,11 +354,29 @@ std::string AnswerActivity::position_in_link() const {
 Activity::SharedPosition AnswerActivity::position_to_share() const {
   if (!played_) return StepPlayer::position_to_share();
   SharedPosition shared = StepPlayer::position_to_share();
-  shared.query = link_to({position().variant, position().step, position().moves, position().friends_moves});
+  shared.query = link_to({.variant = position().variant,
+                          .step = position().step,
+                          .moves = position().moves,
+                          .friends_moves = position().friends_moves,
+                          .off = position().off});
   if (position().moves && stop().variant == spec().usual && step() >= played_->prepared_step())
     shared.remark =
         position().moves->empty() ? "It opens this turn." : "It opens this turn after your moves.";
   return shared;
+}
+
+Activity::SharedPosition AnswerActivity::position_to_dare() const {
+  if (const lab::Answer* board = board_before()) return {"&moves=", "It opens the open board.", board->id};
+  const bool has_attack =
+      played_->attack->wins && position().solver != classroom::AnswerPosition::Solver::ShowMe;
+  const classroom::AnswerPosition start{.variant = spec().usual,
+                                        .moves = lab::Moves(),
+                                        .friends_moves = has_attack ? played_->attack->moves : lab::Moves(),
+                                        .off = position().off};
+  const char* remark =
+      has_attack ? "It opens the start, and hides your attack behind Show me." : "It opens the start.";
+  if (card_.is_built_in()) return {classroom::to_link(*card_.answer, start), remark, card_.answer->id};
+  return {link_to(start), remark};
 }
 
 }  // namespace raftarium::viz

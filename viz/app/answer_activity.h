@@ -38,8 +38,10 @@ class AnswerActivity final : public StepPlayer {
   bool takes_remote() override;
   void leave() override { bench().steer(cmd::OpenLaboratory{}); }
   void hint() override;  // outside of a puzzle, it plays the run again
-  void choose(
-      std::size_t number) override;  // a position of the switch or the slider, or a button of a question
+  void choose(std::size_t number)
+      override;  // a position of the switch or the slider, a button of a question, or a switch of the open board
+  void start_over() override;
+  void give_up() override;
   bool takes_command(const sim::Command& command) override;
   void acted(const sim::Command& command, bool on_new_branch) override;
   void reverted() override;
@@ -56,12 +58,16 @@ class AnswerActivity final : public StepPlayer {
   void skip_to(std::size_t step) override;
   std::string position_in_link() const override;
   SharedPosition position_to_share() const override;
+  SharedPosition position_to_dare() const override;
 
  private:
   enum class Arrival : std::uint8_t { Plays, AtOnce };
 
   classroom::CourseItem item() const { return {classroom::CourseItem::Kind::Answer, card_.answer->id}; }
   bool is_round() const { return played_ && played_->spec->is_round(); }
+  bool is_open_board() const { return played_ && played_->is_open_board(); }
+  // The open board that this answer follows, as the ending of its story. Null for other answers.
+  const lab::Answer* board_before() const;
   void open_run();
   Card make_card() const;
   std::string link_to(const classroom::AnswerPosition& position) const;
@@ -92,6 +98,9 @@ class AnswerActivity final : public StepPlayer {
   bool back_in_round();
   bool hint_in_round();
   void choose_option(std::size_t number);
+  void flip_switch(std::size_t number);
+  void begin_search(const sim::WorldConfig& cluster);
+  bool is_stranger() const;
   void arrive_in_round();
   void go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from);
   void show_solution();

@@ -38,7 +38,15 @@ std::optional<RoundScene> AnswerActivity::scene() const {
 }
 
 bool AnswerActivity::has_won() const {
-  return scene() == RoundScene::Question && played_->attack && stop().variant == spec().usual;
+  return scene() == RoundScene::Broken ||
+         (scene() == RoundScene::Question && played_->attack && stop().variant == spec().usual);
+}
+
+bool AnswerActivity::is_stranger() const {
+  const auto is_done = [&](const lab::Answer& round) {
+    return bench().chrome().is_done(classroom::CourseItem{item().kind, round.id}.key());
+  };
+  return card_.is_built_in() && std::none_of(card_.chapter->answers.data(), card_.answer, is_done);
 }
 
 bool AnswerActivity::offers_search() const {
@@ -56,9 +64,15 @@ void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves,
   const classroom::Attack& attack = *played->attack;
   position.hint.reset();
   if (shown_from < attack.moves.size()) position.step = attack.first_steps[shown_from];
-  if (position.solver != Solver::ShowMe) position.solver = attack.wins ? Solver::Reader : Solver::Unknown;
-  if (position.solver == Solver::Reader && card_.is_built_in())
-    work_.note_followed(classroom::key_of_own_attack(*card_.answer));
+  // An attack that has won stays the reader's while it is played against the whole protocol.
+  const bool is_replay = is_open_board() && !position.off && position.moves == this->position().moves;
+  if (position.solver != Solver::ShowMe && !is_replay)
+    position.solver = attack.wins ? Solver::Reader : Solver::Unknown;
+  if (position.solver == Solver::Reader && attack.wins && card_.is_built_in()) {
+    const lab::BoardSwitch* off = played->switched_off();
+    work_.note_followed(off != nullptr ? classroom::key_of_broken_rule(*off)
+                                       : classroom::key_of_own_attack(*card_.answer));
+  }
   played_ = std::move(*played);
   open_run();
   approach(Arrival::AtOnce);
@@ -68,8 +82,48 @@ void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves,
 void AnswerActivity::show_solution() {
   classroom::AnswerPosition to = position();
   to.solver = Solver::ShowMe;
-  const auto friends = classroom::play_attack(*card_.answer, to.friends_moves);
-  go_to_moves(to, friends && friends->wins ? to.friends_moves : played_->puzzle().solution, 0);
+  const auto friends = classroom::play_attack(*card_.answer, to.friends_moves, to.off);
+  const lab::BoardSwitch* off = played_->switched_off();
+  go_to_moves(to,
+              friends && friends->wins ? to.friends_moves
+              : off != nullptr         ? off->attack
+                                       : played_->puzzle().solution,
+              0);
+}
+
+// One rule is off at a time. The moves stay, unless they are a solution for another rule.
+void AnswerActivity::flip_switch(std::size_t number) {
+  if (number >= played_->puzzle().switches.size()) return;
+  classroom::AnswerPosition to = position();
+  lab::Moves moves = played_->attack->moves;
+  const bool has_won = played_->attack->wins;
+  const bool switches_on = to.off == number;
+  to.off = switches_on ? std::nullopt : std::optional(number);
+  to.friends_moves.clear();
+  if (!switches_on && to.solver != Solver::Unknown) moves.clear();
+  if (!switches_on || !has_won) to.solver = Solver::Unknown;
+  hints_seen_ = 0;
+  go_to_moves(std::move(to), std::move(moves), switches_on && has_won ? 0 : SIZE_MAX);
+}
+
+void AnswerActivity::start_over() {
+  if (!played_ || !played_->attack) return;
+  classroom::AnswerPosition to = position();
+  to.variant = spec().usual;
+  go_to_moves(std::move(to), {}, SIZE_MAX);
+}
+
+void AnswerActivity::give_up() {
+  if (!is_open_board()) return;
+  if (card_.is_built_in()) work_.note_followed(item().key());
+  if (card_.reading != nullptr && card_.reading->after(*card_.answer).answer == nullptr)
+    work_.note_followed(card_.reading->name);
+  finish();
+}
+
+void AnswerActivity::begin_search(const sim::WorldConfig& cluster) {
+  search_progress_ = text::kSearchBegins;
+  host_.search(lab::verdict_request(cluster));
 }
 
 bool AnswerActivity::next_in_round() {
@@ -78,13 +132,14 @@ bool AnswerActivity::next_in_round() {
     const auto next_move =
         std::upper_bound(firsts.begin(), firsts.end(), step() + (phase() == Phase::Running ? 0 : 1));
     skip_to(next_move != firsts.end() ? *next_move - 1 : played_->last_step());
+  } else if (scene() == RoundScene::Broken) {
+    if (const std::optional<std::size_t> off = position().off) flip_switch(*off);
   } else if (scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack) {
-    show_solution();
+    if (!is_open_board() || position().off) show_solution();
   } else if (!offers_search()) {
     return false;
   } else if (!search_progress_) {
-    search_progress_ = text::kSearchBegins;
-    host_.search(lab::verdict_request(played_->run.scenario.cluster));
+    begin_search(played_->run.scenario.cluster);
     show_step();
   }
   return true;
@@ -99,7 +154,7 @@ bool AnswerActivity::back_in_round() {
   } else if ((is_in_puzzle(*scene()) || has_won()) && !to.moves->empty()) {
     lab::Moves moves = played_->moves_so_far();
     if (!moves.empty()) moves.pop_back();
-    go_to_moves(std::move(to), std::move(moves), lab::Puzzle::kMaxMoves);
+    go_to_moves(std::move(to), std::move(moves), SIZE_MAX);
   } else if (classroom::stop_before(spec(), stop())) {
     return false;
   } else {
@@ -116,8 +171,9 @@ bool AnswerActivity::hint_in_round() {
     return true;
   }
   if (!scene() || !is_in_puzzle(*scene())) return false;
+  if (is_open_board() && !position().off) return true;
   hints_seen_ = std::max(hints_seen_, position().hint ? *position().hint + 1 : 0);
-  played_->position.hint = std::min(hints_seen_++, played_->puzzle().hints.size());
+  played_->position.hint = std::min(hints_seen_++, is_open_board() ? 1 : played_->puzzle().hints.size());
   show_step();
   return true;
 }
@@ -132,7 +188,9 @@ void AnswerActivity::choose_option(std::size_t number) {
     return go(std::move(to), Arrival::AtOnce);
   }
   // A reader who returns to a round knows its answer.
-  if (!spec().variants[variant].adds.empty() && position().tried.empty() && card_.is_built_in() &&
+  const auto is_mistake = [&](std::size_t tried) { return !spec().variants[tried].is_partly_right; };
+  if (!spec().variants[variant].adds.empty() &&
+      std::none_of(position().tried.begin(), position().tried.end(), is_mistake) && card_.is_built_in() &&
       !bench().chrome().is_done(item().key()))
     work_.note_followed(classroom::key_of_first_try(*card_.answer));
   go(classroom::first_stop(spec(), variant), Arrival::Plays);
@@ -167,9 +225,9 @@ bool AnswerActivity::takes_command(const sim::Command& command) {
     go_to_moves(position(), moves, moves.size() - 1);
   } else {
     bench().say(awaits_move ? "That is no move in this turn. Click a server to see its moves."
-                : scene() == RoundScene::Consequences
-                    ? "Your last move is still playing."
-                    : "You have no move left. Go back one to try another.",
+                : scene() == RoundScene::Consequences ? "Your last move is still playing."
+                : is_open_board()                     ? "You have won. Undo a move, or start over."
+                                  : "You have no move left. Go back one to try another.",
                 false);
   }
   return true;
@@ -195,6 +253,15 @@ void AnswerActivity::play_consequences(double real_s) {
 void AnswerActivity::show_promise() {
   Guidance& guide = bench().selection().guide;
   guide.promise.clear();
+  if (is_open_board()) {
+    const sim::World& world = timeline().world();
+    const sim::Request* lost = classroom::lost_write(world);
+    guide.outlook = classroom::outlook_of(world);
+    if (lost != nullptr) guide.outlook->confirmed = lost->key() + "=" + lost->written();
+    if (!guide.outlook->confirmed.empty()) guide.promise = guide.outlook->confirmed + " is saved";
+    guide.is_promise_broken = lost != nullptr;
+    return;
+  }
   if (!played_->attack || (stop().variant != spec().usual && &played_->variant() != spec().right_option()))
     return;
   const sim::Request* write = classroom::promised_write(played_->puzzle(), timeline().world());
@@ -212,7 +279,7 @@ void AnswerActivity::searched(const std::string& report, bool done) {
     if (verdict) verdict_ = std::move(*verdict);
     if (!verdict) bench().say(report, true);
   }
-  if (scene() == RoundScene::Search) show_step();
+  if (scene() == RoundScene::Search || board_before() != nullptr) show_step();
   bench().wake();
 }
 

@@ -36,8 +36,10 @@ base::Status AnswerRunner::play(const AnswerCard& card) {
     classroom::AnswerPosition start = card_at_start(card).position;
     for (const lab::Moves& moves : {card.position.moves.value_or(lab::Moves()), lab::Moves()}) {
       if (!found && card.position.moves)
-        found =
-            classroom::play_answer(*card.answer, {start.variant, {}, moves, card.position.friends_moves});
+        found = classroom::play_answer(*card.answer, {.variant = start.variant,
+                                                      .moves = moves,
+                                                      .friends_moves = card.position.friends_moves,
+                                                      .off = card.position.off});
     }
     if (!found && card.position != start) found = classroom::play_answer(*card.answer, start);
     if (!found) return base::Error{classroom::name_in_errors(*card.answer) + ": " + found.error().message};

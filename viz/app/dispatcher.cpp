@@ -117,7 +117,7 @@ void Dispatcher::dispatch(const Steering& steering) {
       [&](const cmd::CardCommand& command) { press_card(command); },
       [&](const cmd::Undo&) { travel(Direction::Back); },
       [&](const cmd::Redo&) { travel(Direction::Forward); },
-      [&](const cmd::Share&) { to_.sharing.share(); },
+      [&](const cmd::Share& share) { share.dares ? to_.sharing.dare() : to_.sharing.share(); },
       [&](const cmd::ShareExercise& exercise) {
         bench.notices().report(to_.sharing.share_exercise(exercise));
       },
@@ -228,6 +228,8 @@ void Dispatcher::press_card(const cmd::CardCommand& command) {
         if (button == cmd::CardButton::Back) activity.back();
         if (button == cmd::CardButton::Leave) activity.leave();
         if (button == cmd::CardButton::Hint) activity.hint();
+        if (button == cmd::CardButton::StartOver) activity.start_over();
+        if (button == cmd::CardButton::GiveUp) activity.give_up();
       },
       [&](const cmd::ChooseAnswer& answer) { activity.choose(answer.index); },
       [&](const cmd::GoToStep& step) { activity.skip_to(step.index); },

@@ -34,6 +34,7 @@ void hide_unwanted_panels(Sight& sight, const Chrome& chrome, const Selection& s
 Sight::RoundPart part_of_round(const Card& card) {
   if (!card.text.empty()) return Sight::RoundPart::Opening;
   if (!card.choices.empty()) return Sight::RoundPart::Options;
+  if (card.puzzle && card.puzzle->is_open) return Sight::RoundPart::OpenBoard;
   return card.is_good && card.finishes ? Sight::RoundPart::NewRules : Sight::RoundPart::Step;
 }
 

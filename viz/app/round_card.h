@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "classroom/outlook.h"
 #include "classroom/played_answer.h"
 #include "lab/telling/rule_verdict.h"
 #include "viz/actions/chrome.h"
@@ -18,6 +19,7 @@ enum class RoundScene : std::uint8_t {
   Consequences,  // of a move; they follow each other without the reader
   AwaitsMove,
   FailedAttack,
+  Broken,    // the open board is won
   Question,  // after the failure, or after a wrong option
   Solved,
   Search  // the end of a round that has no choice
@@ -36,10 +38,15 @@ struct RoundView {
   bool can_search = false;
   std::optional<std::string> search_progress{};  // nullopt unless the search runs
   std::optional<lab::RuleVerdict> verdict{};     // of the search
+  bool is_stranger = false;                      // the reader has played none of the earlier rounds
+  std::optional<classroom::Outlook> outlook{};   // on the open board
 };
 
 // Adds what a round has beyond the card of an answer's step.
 void describe_round(const lab::Answer& answer, const classroom::PlayedAnswer& round, const RoundView& view,
                     Card& card);
+// The story's last page has the search's result as a line, and shares the open board.
+void describe_ending(const std::optional<std::string>& search_progress,
+                     const std::optional<lab::RuleVerdict>& verdict, bool can_share, Card& card);
 
 }  // namespace raftarium::viz

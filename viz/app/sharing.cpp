@@ -35,25 +35,28 @@ base::Result<std::string> Sharing::comparison() const {
 
 // A link to a lesson leads to the beginning of its step, and one to an exercise has none of the work. The page adds the
 // assignment to its address by itself.
-base::Result<std::string> Sharing::link_of_task(bool is_address) const {
+base::Result<std::string> Sharing::link_of_task(const std::string& position, bool is_address) const {
   const Activity::Task task = bench_.activity().task();
   const std::optional<TaskSet>& set = bench_.chrome().set;
   const auto brings = imported_.link_to(task.name, set);
   if (!brings) return brings.error();
-  return base::text(
-      '?', task.kind, '=', base::query_encoded(task.name),
-      is_address ? bench_.activity().position_in_link() : bench_.activity().position_to_share().query,
-      set && !is_address ? "&" + to_link(*set).substr(1) : "", *brings);
+  return base::text('?', task.kind, '=', base::query_encoded(task.name), position,
+                    set && !is_address ? "&" + to_link(*set).substr(1) : "", *brings);
 }
 
-void Sharing::share_task() {
-  const auto link = link_of_task(false);
+void Sharing::dare() {
+  const std::optional<Card>& card = bench_.chrome().card;
+  if (host_.share && card && card->can_dare) share_task(bench_.activity().position_to_dare());
+}
+
+void Sharing::share_task(const Activity::SharedPosition& position) {
+  const auto link = position.answer.empty() ? link_of_task(position.query, false)
+                                            : "?answer=" + position.answer + position.query;
   if (!link) return bench_.say(link.error().message, true);
   bench_.notices().copy(host_.share, *link, "Link", bench_.is_exercising() ? text::kSharedWithoutWork : "",
-                        bench_.activity().position_to_share().remark);
+                        position.remark);
   // The page puts a shared link into its address, but a reload needs the reader's progress too.
-  if (bench_.activity().position_to_share().query != bench_.activity().position_in_link())
-    told_position_.clear();
+  if (position.query != bench_.activity().position_in_link()) told_position_.clear();
 }
 
 // Refuses a task when it is chosen, and not only when the teacher has finished.
@@ -171,7 +174,9 @@ void Sharing::tell_changes() {
   if (!host_.changed || !bench_.has_cluster() || (std::exchange(told_, now) == now && !has_stepped)) return;
   auto link =
       bench_.activity().shares_cluster() && !bench_.is_led() ? link_of_document(true) : base::Error{};
-  if (const auto task = has_stepped && bench_.is_led() ? link_of_task(true) : base::Error{})
+  if (const auto task = has_stepped && bench_.is_led()
+                            ? link_of_task(bench_.activity().position_in_link(), true)
+                            : base::Error{})
     link = ViewLink{*task};
   // A lesson opens its comparisons by itself, so they are no places to go back to.
   const View view = bench_.is_led() && bench_.view() == View::Compare ? View::Watch : bench_.view();
@@ -181,7 +186,8 @@ void Sharing::tell_changes() {
 
 void Sharing::share() {
   if (!host_.share) return;
-  if (bench_.is_led() && bench_.view() != View::Measure) return share_task();
+  if (bench_.is_led() && bench_.view() != View::Measure)
+    return share_task(bench_.activity().position_to_share());
   const auto link = bench_.is_led() ? link_of_view(false) : link_of_document(false);
   if (!link) return bench_.say(link.error().message, true);
   bench_.notices().copy(host_.share, link->text, "Link",

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "viz/app/activity.h"
 #include "viz/app/host.h"
 #include "viz/app/imported_tasks.h"
 #include "viz/app/view_manager.h"
@@ -25,6 +26,7 @@ class Sharing {
   //
   // A link to the open lesson or exercise, or else to the document as it is shown.
   void share();
+  void dare();  // shares a puzzle without its solution
   base::Status share_exercise(const cmd::ShareExercise& exercise);
   // `word`: of kExports (exports.h), or "embed".
   void export_file(const std::string& word);
@@ -40,9 +42,9 @@ class Sharing {
                                          const std::string& more) const;
   base::Result<ViewLink> link_of_document(bool is_address);
   base::Result<std::string> file_of(const std::string& word);
-  base::Result<std::string> link_of_task(bool is_address) const;
+  base::Result<std::string> link_of_task(const std::string& position, bool is_address) const;
   std::string file_stem() const;
-  void share_task();
+  void share_task(const Activity::SharedPosition& position);
   void follow_task_set();
   std::string moment() const;
   base::Result<std::string> comparison() const;

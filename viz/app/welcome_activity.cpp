@@ -97,11 +97,10 @@ void WelcomeActivity::show_card() {
   card.title = text::kPurpose;
   card.line = kCaptions.at(static_cast<std::size_t>(scene_));
   card.button = finished.empty() ? text::kInventRaft : "Continue";
-  card.verdict = "From one server to Raft, in about 40 minutes";
+  card.verdict = "Ten rounds. The first four take about 15 minutes.";
   names_item_ = !finished.empty() && classroom::has_chapters();
   if (!finished.empty())
     card.verdict = names_item_ ? title_of_next(classroom::item_to_continue(finished)) : "";
-  card.hint = "Five-minute tour";
   card.leave = text::kPlayFreely;
   bench().show(std::move(card));
 }

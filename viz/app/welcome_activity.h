@@ -1,6 +1,6 @@
 #pragma once
 // WelcomeActivity: the first visit. A cluster elects leaders, replicates writes and survives crashes by itself, until
-// the visitor chooses the tour or takes over.
+// the visitor begins the story or takes over.
 //
 // The writes and crashes are not actions of the scenario, so none is left to happen after the visitor has taken over.
 
@@ -20,7 +20,6 @@ class WelcomeActivity : public Activity {
   void end() override;
 
   void next() override { wants_course_ = true; }
-  void hint() override { navigator().open_next_lesson(""); }
   void leave() override;
 
   void play(std::int64_t to_us) override;

@@ -363,6 +363,7 @@ float round_card_height(float room, const Sight& sight) {
   constexpr float kMinStage = 200;
   constexpr float kStageOfStep = 398;
   const float usual = std::min(std::floor(std::clamp(room * 0.55F, 300.0F, 390.0F)), room - kMinStage);
+  if (sight.round_part == Sight::RoundPart::OpenBoard) return std::max(usual, room - 300);
   return sight.round_part == Sight::RoundPart::Step ? std::min(usual, std::max(260.0F, room - kStageOfStep))
                                                     : usual;
 }
@@ -397,8 +398,13 @@ Layout asking_class(Vec2 window, const Sight& sight) {
   Rect rest{0, 0, window.x, std::max(window.y, kMinWideHeight)};
   out.top_bar = rest.cut_top(kHallTopBar);
   const bool is_round = sight.player == Sight::Player::Round;
+  const bool is_open_board = sight.round_part == Part::OpenBoard;
   if (!is_round) out.answer = rest.cut_top(54);
-  out.card = rest.cut_bottom(!is_round ? 66 + kBar : sight.round_part == Part::Opening ? 268 : 168);
+  if (is_open_board) out.answer = rest.cut_right(340);
+  out.card = rest.cut_bottom(!is_round                           ? 66 + kBar
+                             : sight.round_part == Part::Opening ? 268
+                             : is_open_board                     ? 224
+                                                                 : 168);
   if (sight.round_part != Part::Options) out.step_bar = out.card.cut_bottom(kBar);
   if (sight.round_part == Part::NewRules) out.answer = rest.cut_right(340);
   if (sight.dock) out.dock = rest.cut_bottom(std::floor(rest.h * 0.36F));

@@ -53,7 +53,13 @@ struct Sight {
     Round
   } player = Player::None;  // what an answer has
   // What a round needs room for, in presentation mode and on a low phone.
-  enum class RoundPart : unsigned char { Step, Opening, Options, NewRules } round_part = RoundPart::Step;
+  enum class RoundPart : unsigned char {
+    Step,
+    Opening,
+    Options,
+    NewRules,
+    OpenBoard
+  } round_part = RoundPart::Step;
 
   static constexpr Sight nothing() { return {false, false, false, false, false}; }
   bool needs_side() const { return code || reading; }

@@ -245,6 +245,7 @@ struct Stage {
   Passing<RequestMark> asked{};
   Passing<LostCell> lost{};
   Passing<CalloutPanel> callouts{};
+  Rect outlook{};  // in the rows of the open board
   std::optional<TravellingRequest> travelling{};
   Passing<StageOffer> offers{};
   std::optional<LabelPlacer::Handle> promise{};
@@ -312,6 +313,10 @@ Rect area_of_logs(const Frame&, const Selection&, const Rect& panel, const Stage
 Stage lay_out_logs_beside(const Stage& ring);  // REQUIRES: ring.half is Ring.
 void draw_logs_beside(const Stage& logs);
 void click_on_logs_beside(const Stage& logs);
+
+// outlook.cpp. 0 unless it is the open board.
+float width_of_outlook(const Stage& stage);
+void draw_outlook(const Stage& stage);
 
 // plates.cpp
 void arrange_plates(Stage& stage);

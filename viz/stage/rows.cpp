@@ -90,11 +90,16 @@ void arrange_rows(Stage& stage) {
   const float scale = stage.scale();
   Rect rest = stage.area;
   const bool is_half = stage.half == Stage::Half::Logs;
-  const bool is_wide = rest.w >= kWideRows && !is_half;
+  const bool is_wide = rest.w - width_of_outlook(stage) >= kWideRows && !is_half;
   const float buttons = std::max({stage.client.bottom(), stage.remove_server.bottom(),
                                   stage.disks_button.bottom(), stage.switcher.bottom()});
   rest.cut_top(is_half ? kTouchTarget : std::max(buttons - rest.y, 8.0F));
   rest.cut_bottom(ImGui::GetStyle().ScrollbarSize + 2);
+  if (const float width = is_half ? 0 : width_of_outlook(stage); width > 0) {
+    if (is_wide && rest.h >= 300 * scale) rest.cut_top(60 * scale);  // for the promise
+    stage.outlook = rest.cut_right(width).inset(4, 0);
+    stage.placer.reserve(stage.outlook);
+  }
 
   const float lowest_with_disk = 2 * kMinDisk + 4 + (is_wide || is_half ? 0 : kWordsLine);
   if (stage.shows_disks &&
@@ -116,9 +121,9 @@ void arrange_rows(Stage& stage) {
   const float server = std::max(2 * outer_radius(stage.plain_radius), 24.0F);
   matrix.names = matrix.lane + server + words + 10;
   matrix.margin = matrix.names - 46 * scale;
-  matrix.values = frame.cluster == nullptr || is_half ? 0
-                  : is_wide                           ? std::min(rest.w * 0.14F, 132 * scale)
-                                                      : 64;
+  matrix.values = frame.cluster == nullptr || is_half || !stage.outlook.empty() ? 0
+                  : is_wide ? std::min(rest.w * 0.14F, 132 * scale)
+                            : 64;
   measure_columns(frame, stage.selection, stage.decision,
                   {rest.x, rest.y, rest.w - (is_wide || is_half ? 8.0F : 0.0F), rest.h}, matrix);
   matrix.heading = matrix.top - above - matrix.header / 2;

@@ -79,6 +79,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_client(stage, input.client);
   draw_travelling_request(stage);
   draw_promise(stage);
+  draw_outlook(stage);
   draw_offers(stage);
   mark_stage_lists(stage, input.lists);
   ImGui::PopClipRect();

@@ -71,6 +71,8 @@ struct TopMenu {
 
   void add_sharing() {
     add("share");
+    if (chrome.can_share && chrome.card && chrome.card->can_dare)
+      rows.push_back({"dare", "Dare a friend: copy it unsolved", "", "", "", "", cmd::Share{true}});
     add("embed");
     for (const ExportChoice& choice : kExports) {
       if (chrome.can_export && choice.is_of(chrome.view))

@@ -21,11 +21,17 @@ void lay_out_turn(const Card& card, CommandSink* commands, Column& column);
 // The verdict in a box, with its heading and its rule.
 void lay_out_finding(const Card& card, Column& column);
 
-// puzzle.cpp. REQUIRES for these two: the card has a puzzle.
+// puzzle.cpp. REQUIRES for these three: the card has a puzzle.
 void lay_out_moves(const DockRoom& room, Column& column);
-void draw_puzzle_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row);
+void draw_puzzle_buttons(const DockRoom& room, Rect& row);
+void lay_out_other_buttons(const DockRoom& room, Column& column);  // for which a phone's bar has no room
 // What the reader has achieved in the chapter's turns.
 void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& column);
+
+// sheet.cpp. "Your protocol", beside a round.
+void draw_protocol(const DockRoom& room);
+float size_in_round(const Ui& ui);  // of the type
+inline bool is_on_projector(const DockRoom& room) { return room.selection.presenting && !room.ui.narrow(); }
 
 // Whether the button that opens the experiment is the blue one.
 bool measures_first(const Card& card);

@@ -1,6 +1,7 @@
 // The reader's turn in a round: the moves so far, the next one, and its buttons. Also their record at the end.
 
 #include "classroom/course.h"
+#include "viz/actions/answer_card.h"
 #include "viz/panels/cards/card_parts.h"
 
 namespace raftarium::viz {
@@ -26,6 +27,56 @@ struct ChipFlow {
   }
 };
 
+struct PuzzleButton {
+  const char* name;
+  const char* label;
+  Steering command;
+  bool is_in_phones_bar = true;  // otherwise a phone has it on the card
+  bool is_due = false;
+  bool is_enabled = true;
+  bool stands_apart = false;  // so that a late click on Next or Skip cannot give the solution away
+  const char* widest = nullptr;
+};
+
+std::vector<PuzzleButton> buttons_of(const DockRoom& room) {
+  using cmd::CardButton;
+  const Card::Puzzle puzzle = room.chrome.card->puzzle.value_or(Card::Puzzle{});
+  const bool has_moves = !puzzle.made.empty();
+  const bool has_help = !puzzle.is_open || (puzzle.is_rule_off && !puzzle.has_won);
+  std::vector<PuzzleButton> all{
+      {"card.back", "Undo", CardButton::Back, true, puzzle.has_failed, has_moves}};
+  if (puzzle.is_open || !room.ui.narrow())
+    all.push_back({"card.start_over", "Start over", CardButton::StartOver, true, false, has_moves});
+  if (puzzle.is_open) {
+    const std::vector<lab::BoardSwitch>& switches = room.selection.answer->spec().puzzle->switches;
+    const bool has_broken = std::any_of(switches.begin(), switches.end(), [&](const lab::BoardSwitch& one) {
+      return room.chrome.is_done(classroom::key_of_broken_rule(one));
+    });
+    all.push_back({"card.give_up", has_broken ? "Finish" : "I give up", CardButton::GiveUp, true, false,
+                   true, true, "I give up"});
+  }
+  if (has_help) all.push_back({"card.hint", "Hint", CardButton::Hint, !puzzle.is_open});
+  if (has_help || puzzle.is_playing)
+    all.push_back({"card.show", puzzle.is_playing ? "Skip" : "Show me", CardButton::Next, !puzzle.is_open,
+                   false, true, !puzzle.is_playing, "Show me"});
+  if (puzzle.has_won && puzzle.is_rule_off)
+    all.push_back({"card.next", "Switch the rule on", CardButton::Next, false, true});
+  if (puzzle.has_won && room.chrome.can_share)
+    all.push_back({"card.dare", "Dare a friend", cmd::Share{true}, false});
+  if (puzzle.is_for_stranger)
+    all.push_back({"card.round_1", "Start at round 1",
+                   cmd::OpenAnswer{room.selection.answer->chapter->answers.front().id}, false, false, true,
+                   true});
+  return all;
+}
+
+void press(const DockRoom& room, const PuzzleButton& button, const Rect& box) {
+  if (room.ui.button(box,
+                     {button.name, button.label, "", "", Icon::None,
+                      button.is_due ? Button::Style::Primary : Button::Style::Plain, button.is_enabled}))
+    room.commands.steer(button.command);
+}
+
 }  // namespace
 
 void lay_out_moves(const DockRoom& room, Column& column) {
@@ -38,7 +89,13 @@ void lay_out_moves(const DockRoom& room, Column& column) {
   std::uint64_t& listed = ui.kept<PuzzleKept>().listed;
   ChipFlow flow{column, ui.narrow() ? kTouchTarget : room.selection.presenting ? 32 : 38};
   const bool was_listed = listed == card.id;
-  for (std::size_t i = 0; i < card.puzzle->par; ++i) {
+  // The open board shows only its last moves.
+  const std::size_t in_sight =
+      ui.narrow() ? 1 : static_cast<std::size_t>(std::max(2.0F, column.width / 150) - 1);
+  const std::size_t first = card.puzzle->is_open ? made.size() - std::min(made.size(), in_sight) : 0;
+  const std::size_t end =
+      card.puzzle->is_open ? made.size() + (possible.empty() ? 0 : 1) : card.puzzle->par;
+  for (std::size_t i = first; i < end; ++i) {
     const bool is_next = i == made.size() && !possible.empty();
     const Words words =
         i < made.size() ? Words(made[i].label(room.frame.names))
@@ -57,7 +114,8 @@ void lay_out_moves(const DockRoom& room, Column& column) {
       outline(ui.list(), box, ink(is_next ? theme.accent : theme.line), box.h / 2);
     }
     if (is_next) {
-      const Words which = digits(i + 1) + " of " + digits(card.puzzle->par);
+      const Words which =
+          digits(i + 1) + (card.puzzle->is_open ? Words() : " of " + digits(card.puzzle->par));
       ui.read("Move " + which + " is next.");
       const Item it = ui.item("card.move", box);
       ui.call("Choose move " + which + " from a list", listed == card.id);
@@ -84,50 +142,72 @@ void lay_out_moves(const DockRoom& room, Column& column) {
     ImGui::SetScrollY(ImGui::GetScrollY() + column.y - room.area.bottom());
 }
 
-void draw_puzzle_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row) {
-  const auto press = [&](const char* name, const std::string& label, std::string_view widest,
-                         cmd::CardButton which, bool is_enabled) {
-    const float width = std::min(row.w, ui.button_width(widest) + (ui.narrow() ? 0.0F : 12.0F));
-    // A late click on Next or Skip must not give the solution away.
-    const bool stands_apart = which == cmd::CardButton::Next && !card.puzzle->is_playing && !ui.narrow();
-    const Rect box = stands_apart ? row.cut_right(width) : row.cut_left(width);
-    row.cut_left(std::min(row.w, 6.0F));
-    const bool is_due = which == cmd::CardButton::Back && card.puzzle->has_failed;
-    if (ui.button(box, {name, label, "", "", Icon::None,
-                        is_due ? Button::Style::Primary : Button::Style::Plain, is_enabled}))
-      commands.steer(which);
-  };
-  press("card.back", "Undo", "Undo", cmd::CardButton::Back, !card.puzzle->made.empty());
-  press("card.hint", "Hint", "Hint", cmd::CardButton::Hint, true);
-  press("card.show", card.puzzle->is_playing ? "Skip" : "Show me", "Show me", cmd::CardButton::Next, true);
+void draw_puzzle_buttons(const DockRoom& room, Rect& row) {
+  for (const PuzzleButton& one : buttons_of(room)) {
+    if (room.ui.narrow() && !one.is_in_phones_bar) continue;
+    const float width =
+        std::min(row.w, room.ui.button_width(one.widest != nullptr ? one.widest : one.label) +
+                            (room.ui.narrow() ? -4.0F : 12.0F));
+    const bool stands_apart = one.stands_apart && !room.ui.narrow();
+    press(room, one, stands_apart ? row.cut_right(width) : row.cut_left(width));
+    stands_apart ? row.cut_right(std::min(row.w, 6.0F)) : row.cut_left(std::min(row.w, 6.0F));
+  }
+}
+
+void lay_out_other_buttons(const DockRoom& room, Column& column) {
+  ChipFlow flow{column, kTouchTarget};
+  for (const PuzzleButton& one : buttons_of(room)) {
+    if (!one.is_in_phones_bar) press(room, one, flow.next(room.ui.button_width(one.label)));
+  }
+  if (flow.x > 0) flow.end_line();
 }
 
 void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& column) {
   Ui& ui = column.ui;
   const Theme& theme = ui.theme();
-  std::vector<const lab::Answer*> rounds;
+  using Marks =
+      std::vector<std::pair<std::size_t, bool>>;  // the number of a round, and whether it is earned
+  Marks attacks;
+  Marks repairs;
+  Marks rules;
+  std::vector<std::string> ids;
   for (const lab::Answer& answer : chapter.answers) {
-    if (answer.run && answer.run->puzzle) rounds.push_back(&answer);
+    if (!answer.run || !answer.run->puzzle) continue;
+    for (const lab::BoardSwitch& one : answer.run->puzzle->switches)
+      rules.emplace_back(std::find(ids.begin(), ids.end(), one.round) - ids.begin() + 1,
+                         chrome.is_done(classroom::key_of_broken_rule(one)));
+    if (!answer.run->has_choice) continue;
+    ids.push_back(answer.id);
+    attacks.emplace_back(ids.size(), chrome.is_done(classroom::key_of_own_attack(answer)));
+    repairs.emplace_back(ids.size(), chrome.is_done(classroom::key_of_first_try(answer)));
   }
-  const auto add_row = [&](const char* what, std::string (*key_of)(const lab::Answer&),
-                           const char* region) {
-    const auto is_done = [&](const lab::Answer* round) { return chrome.is_done(key_of(*round)); };
-    const auto count = static_cast<std::size_t>(std::count_if(rounds.begin(), rounds.end(), is_done));
-    column.paragraph(ui.medium(type::kLarge - 1, theme.text),
-                     what + (": " + digits(count)) + " of " + digits(rounds.size()), region);
-    column.row(36, [&](Rect row) {
-      const float each = std::min(38.0F, row.w / static_cast<float>(rounds.size()));
-      for (std::size_t i = 0; i < rounds.size(); ++i) {
-        const Vec2 at = row.cut_left(each).center() - Vec2{0, 4};
-        is_done(rounds[i]) ? ui.list()->AddCircleFilled(im(at), 14, ink(theme.good))
-                           : ui.list()->AddCircle(im(at), 13.5F, ink(theme.line), 0, 1.5F);
-        draw_text(ui.list(), ui.semibold(type::kBody, is_done(rounds[i]) ? theme.panel : theme.muted), at,
-                  digits(i + 1), Align::Center);
+  const auto add_row = [&](const char* what, const Marks& marks, const char* region) {
+    const auto count = static_cast<std::size_t>(
+        std::count_if(marks.begin(), marks.end(), [](const auto& mark) { return mark.second; }));
+    const Pen pen = ui.medium(type::kBody + 1, theme.text);
+    const Words words = what + (": " + digits(count)) + " of " + digits(marks.size());
+    const float beside = column.width >= 620 ? 350 : 0;
+    const float top = column.y;
+    column.paragraph(pen, words, region);
+    if (beside > 0) column.y = top - 4;
+    column.row(30, [&](Rect row) {
+      row.cut_left(beside);
+      const float each = std::min(30.0F, row.w / static_cast<float>(attacks.size()));
+      for (const auto& [number, is_earned] : marks) {
+        const Vec2 at = row.cut_left(each).center() - Vec2{0, 2};
+        is_earned ? ui.list()->AddCircleFilled(im(at), 12, ink(theme.good))
+                  : ui.list()->AddCircle(im(at), 11.5F, ink(theme.line), 0, 1.5F);
+        draw_text(ui.list(), ui.semibold(type::kSmall, is_earned ? theme.panel : theme.muted), at,
+                  digits(number), Align::Center);
       }
     });
+    column.gap(4);
   };
-  add_row("Attacks that you found yourself", classroom::key_of_own_attack, "record.attacks");
-  add_row("Repairs that were right at the first try", classroom::key_of_first_try, "record.repairs");
+  add_row("Attacks that you found yourself", attacks, "record.attacks");
+  add_row("Repairs that were right at the first try", repairs, "record.repairs");
+  add_row("Missing rules that you exploited", rules, "record.rules");
+  if (chrome.card && !chrome.card->verdict.empty())
+    column.paragraph(ui.regular(type::kBody, theme.muted), chrome.card->verdict, "record.search");
   column.gap(6);
 }
 

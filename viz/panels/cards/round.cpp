@@ -1,4 +1,4 @@
-// A round of Invent Raft: the sentence and the options under the stage, and the sheet "Your protocol" beside it.
+// A round of Invent Raft: the sentence, the options and the buttons under the stage.
 
 #include <algorithm>
 #include <utility>
@@ -12,10 +12,7 @@ namespace raftarium::viz {
 namespace {
 
 struct RoundProse : Prose {
-  std::uint64_t card = 0;              // id of the one that is shown
-  std::uint64_t revealed = 0;          // id of the last one for which the sheet has scrolled to a new line
-  const lab::Answer* round = nullptr;  // whose sheet is shown
-  std::string explained;               // id of the line whose reason is shown
+  std::uint64_t card = 0;  // id of the one that is shown
   // The round explains its words itself, and the glossary would use those of later rounds.
   std::vector<const lab::Term*> known = [] {
     std::vector<const lab::Term*> all;
@@ -23,12 +20,6 @@ struct RoundProse : Prose {
     return all;
   }();
 };
-
-float size_in_round(const Ui& ui) {
-  return !ui.narrow() && ImGui::GetIO().DisplaySize.y >= 900 ? type::kLarge + 2 : type::kLarge - 0.5F;
-}
-
-bool is_on_projector(const DockRoom& room) { return room.selection.presenting && !room.ui.narrow(); }
 
 // The reason why an option has failed stands beside its words if there is room, and else below them. In presentation
 // mode the options have numbers, and the one that the remote would play is highlighted.
@@ -44,7 +35,8 @@ void draw_option(const Card::Choice& option, std::size_t number, const DockRoom&
                                             : "";
   const Pen pen = ui.medium(is_on_projector(room) ? type::kLarge + 1 : size_in_round(ui) - 0.5F,
                             has_failed ? theme.muted : theme.text);
-  const Pen small = ui.regular(type::kBody, has_failed ? theme.bad : theme.accent);
+  const Rgb verdict = option.mark == Card::Choice::Mark::Right ? theme.good : theme.bad;
+  const Pen small = ui.regular(type::kBody, has_failed ? verdict : theme.accent);
   const float width = column.width - 2 * kPadding;
   const float words = wrapped_height(pen, width, says);
   const bool is_beside = text_width(pen, says) + text_width(small, aside) + kPadding <= width;
@@ -60,7 +52,7 @@ void draw_option(const Card::Choice& option, std::size_t number, const DockRoom&
                fill(ui.list(), row, ink(it.hovered || is_lit ? theme.hover : theme.raised), kCorner);
                outline(ui.list(), row,
                        ink(is_lit       ? theme.accent
-                           : has_failed ? theme.bad
+                           : has_failed ? verdict
                            : it.hovered ? theme.accent
                                         : theme.line),
                        kCorner, is_lit ? 2.0F : 1.0F);
@@ -120,15 +112,26 @@ void draw_round_card(const DockRoom& room) {
   if (const Guidance& guide = room.selection.guide; !guide.promise.empty()) {
     const char* region = guide.is_promise_broken ? "promise.broken" : "promise";
     const Words told = Words("You told a client: ") + guide.promise + ".";
-    // A phone's stage may have no room for it.
-    ui.find_region(region) != nullptr
+    // A phone's stage may have no room for it. The open board's task names the write.
+    ui.find_region(region) != nullptr || guide.outlook
         ? ui.read(told)
         : column.paragraph(ui.medium(type::kBody, guide.is_promise_broken ? theme.bad : theme.muted), told,
                            region);
   }
   if (card.puzzle) {
-    column.gap(is_on_projector(room) ? 0 : 6);
+    const auto add_argument = [&] {
+      if (card.puzzle->argument.empty()) return;
+      column.paragraph(
+          card.puzzle->warns ? ui.semibold(size, theme.warning) : ui.regular(size - 1.5F, theme.muted),
+          card.puzzle->argument, card.puzzle->warns ? "card.warning" : "card.argument");
+    };
+    // On a phone, a long argument must not push the moves out of sight.
+    const bool argues_first = !ui.narrow() || card.puzzle->warns || card.puzzle->is_rule_off;
+    if (argues_first) add_argument();
+    column.gap(is_on_projector(room) || card.puzzle->is_open ? 0 : 6);
     lay_out_moves(room, column);
+    if (ui.narrow()) lay_out_other_buttons(room, column);
+    if (!argues_first) add_argument();
   }
   // A phone does not show the sheet.
   if (card.is_good && card.finishes && ui.narrow()) {
@@ -172,9 +175,11 @@ void draw_round_buttons(const DockRoom& room) {
              offer("round.essay", ui.narrow() ? "As a page" : "Read the story as one page")) {
     commands.steer(cmd::ReadChapter{});
   }
-  if (!ui.narrow() && chrome.card->puzzle) return draw_puzzle_buttons(*chrome.card, commands, ui, row);
+  if (!ui.narrow() && chrome.card->puzzle) return draw_puzzle_buttons(room, row);
   if (!ui.narrow()) return draw_card_buttons(*chrome.card, commands, ui, row, true);
-  const char* label = selection.dock.high ? "Back to the round" : "Protocol";
+  const char* label = selection.dock.high       ? "Back to the round"
+                      : selection.guide.outlook ? "Rules"
+                                                : "Protocol";
   if (selection.answer->has_protocol() &&
       ui.button(row.cut_right(selection.dock.high ? row.w : ui.button_width(label)),
                 {"round.protocol", label, "", ""}))
@@ -186,101 +191,7 @@ void draw_round_buttons(const DockRoom& room) {
                 {"card.hint", "", text::kOnceMore, "", Icon::ToStart}))
     commands.steer(cmd::CardButton::Hint);
   if (row.w > 0)
-    brief.puzzle ? draw_puzzle_buttons(brief, commands, ui, row)
-                 : draw_card_buttons(brief, commands, ui, row);
-}
-
-// The place of the rule that the reader is looking for, or is trying.
-void draw_open_line(Column& column, std::string_view words) {
-  Ui& ui = column.ui;
-  const Pen pen = ui.medium(type::kBody, ui.theme().accent);
-  column.row(wrapped_height(pen, column.width, words) + 10, [&](const Rect& row) {
-    dashed_outline(ui.list(), row.inset(-6, 0), ink(ui.theme().accent), 1);
-    draw_wrapped(ui.list(), pen, {row.x, row.y + 5}, row.w, words);
-    ui.region("protocol.open", row);
-    ui.read(words);
-  });
-}
-
-void draw_reason(const DockRoom& room, Column& column, const lab::ProtocolLine& rule) {
-  Ui& ui = column.ui;
-  const AnswerCard& card = *room.selection.answer;
-  const lab::Chapter& chapter = *card.chapter;
-  const lab::Answer& round = *std::find_if(chapter.answers.begin(), chapter.answers.end(),
-                                           [&](const lab::Answer& one) { return one.id == rule.round; });
-  const lab::AnswerVariant* repair = round.run->right_option();
-  const auto is_rule = [&](const lab::ProtocolLine& added) { return added.id == rule.id; };
-  if (repair == nullptr || std::none_of(repair->adds.begin(), repair->adds.end(), is_rule)) {
-    column.paragraph(ui.regular(type::kBody, ui.theme().muted), "You began with this rule.",
-                     "protocol.reason");
-    return;
-  }
-  const std::string& failure = round.run->variants.front().steps.back().says;
-  column.paragraph(ui.regular(type::kBody, ui.theme().muted), "Added after this failure: " + failure,
-                   "protocol.reason");
-  if (column.link("protocol.again", "Play that round again", "", Align::Left))
-    room.commands.steer(cmd::OpenAnswer{round.id});
-  column.gap(column.target);
-}
-
-void draw_protocol(const DockRoom& room) {
-  Ui& ui = room.ui;
-  const Theme& theme = ui.theme();
-  const AnswerCard& card = *room.selection.answer;
-  const lab::AnswerRunSpec& run = card.spec();
-  const bool has_grown = card.is_solved && run.has_choice && room.chrome.card->finishes;
-  const lab::Protocol lines = has_grown ? lab::with_lines(run.protocol, card.variant().adds) : run.protocol;
-  fill(ui.list(), room.area, ink(theme.panel));
-  line(ui.list(), room.area.min(), {room.area.x, room.area.bottom()}, ink(theme.line));
-  ui.region("panel.protocol", room.area);
-  Rect rest = room.area;
-  Column head{ui, true, rest.x + 18, rest.w - 40, rest.y + 14};
-  head.paragraph(ui.semibold(type::kTitle - 1, theme.text), "Your protocol", "protocol.title");
-  const float lines_top = head.y + 44;          // the same with and without the line above them
-  const bool is_brief = is_on_projector(room);  // only the new lines
-  if (is_brief) {
-    head.paragraph(ui.regular(type::kBody, theme.muted), "New in this round", "protocol.tip");
-  } else if (!room.chrome.card->choices.empty()) {
-    draw_open_line(head, "A rule is missing");
-  } else if (run.has_choice && card.position.variant != run.usual && !has_grown) {
-    draw_open_line(head, "Trying: " + card.variant().name);
-  } else if (!lines.empty() && lines.front().round != card.answer->id) {
-    head.paragraph(ui.regular(type::kSmall, theme.muted), "Choose a rule to see why you needed it.",
-                   "protocol.tip");
-  }
-  rest.cut_top((is_brief ? head.y : std::max(head.y, lines_top)) - rest.y);
-  ScrolledColumn column(ui, "protocol", rest, {18, 0});
-  ui.scroll_by_keys("protocol.scroll", rest);
-  const float size = is_brief ? type::kLarge : size_in_round(ui) - (ui.narrow() ? 0 : 1.5F);
-  std::uint64_t& revealed = ui.kept<RoundProse>().revealed;
-  std::string& explained = ui.kept<RoundProse>().explained;
-  if (std::exchange(ui.kept<RoundProse>().round, card.answer) != card.answer) {
-    explained.clear();
-    ImGui::SetScrollY(0);
-  }
-  const lab::ProtocolLine* before = nullptr;
-  for (const lab::ProtocolLine& one : lines) {
-    const bool is_new =
-        has_grown && std::any_of(card.variant().adds.begin(), card.variant().adds.end(),
-                                 [&](const lab::ProtocolLine& added) { return added.id == one.id; });
-    if (is_brief && !is_new) continue;
-    if (before == nullptr || before->role != one.role) {
-      column.gap(6);
-      column.paragraph(ui.medium(type::kSmall, theme.muted), lab::kProtocolRoles.at(one.role),
-                       "protocol.role");
-      column.gap(-6);
-    }
-    before = &one;
-    const Pen pen = is_new ? ui.semibold(size, theme.good) : ui.regular(size, theme.text);
-    const bool is_clicked = column.entry(Words("protocol.") + one.id, pen, one.says).clicked;
-    if (is_clicked) explained = explained == one.id ? "" : one.id;
-    if (explained == one.id && one.round != card.answer->id) draw_reason(room, column, one);
-    if (is_clicked && column.y > room.area.bottom())
-      ImGui::SetScrollY(ImGui::GetScrollY() + column.y - room.area.bottom());
-    if (is_new && column.y > room.area.bottom() &&
-        std::exchange(revealed, room.chrome.card->id) != room.chrome.card->id)
-      ImGui::SetScrollY(ImGui::GetScrollY() + column.y - room.area.center().y);
-  }
+    brief.puzzle ? draw_puzzle_buttons(room, row) : draw_card_buttons(brief, commands, ui, row);
 }
 
 }  // namespace

@@ -43,18 +43,15 @@ void draw_choices(const Card& card, Selection& selection, CommandSink& commands,
   draw_text(ui.list(), small, row.center(), fitted(small, card.verdict, row.w), Align::Center);
   ui.region("welcome.next", row);
   ui.read(card.verdict);
-  const std::string_view tour = rest.w < 560 ? "Tour" : std::string_view(card.hint);
   const float ask = rest.w < 560 ? kTouchTarget : kAskButtonWidth + 16;
   const auto width_of = [&](std::string_view label) { return ui.button_width(label) + 12; };
   row = rest.cut_top(ui.narrow() ? kTouchTarget : 36);
-  row.cut_left((row.w - width_of(tour) - width_of(card.leave) - width_of("Course") - ask - 3 * kBetween) /
-               2);
+  row.cut_left((row.w - width_of(card.leave) - width_of("Course") - ask - 2 * kBetween) / 2);
   const auto offer = [&](const char* name, std::string_view label) {
     const bool is_pressed = ui.button(row.cut_left(width_of(label)), {name, label, "", ""});
     row.cut_left(kBetween);
     return is_pressed;
   };
-  if (offer("card.hint", tour)) commands.steer(cmd::CardButton::Hint);
   if (offer("card.leave", card.leave)) commands.steer(cmd::CardButton::Leave);
   if (offer("course", "Course")) selection.wanted_popup = "course";
   if (draw_ask_button(ui, row.cut_left(ask), "ask_raft")) selection.wanted_popup = "ask_raft";
