@@ -38,6 +38,8 @@ def turns(*answers):
 PICTURES = [
     ("first_play", NEW_USER, 0.0, WIDE,
      ["lead 1", "click card.leave", "click stage.write", "reach 1.8", "click try.crash", "lead 2", "key space"], []),
+    ("open_board", "?answer=invent-attack&moves=put.S1-isolate.S3-put.S1-crash.S1-heal.S3-timeout.S3", 0.0, WIDE,
+     ["await card.move"], []),
     ("ask", "?answer=longest-log&without&step=5", 0.0, LINK_PREVIEW, [], []),
     ("stage", "split_brain", 2.809, WIDE, [], ["stage", "panel.caption"]),
     ("torn_write", "?answer=wal&step=2", 0.0, WIDE, [], ["stage", "panel.caption"]),

@@ -83,16 +83,14 @@ test('a teacher\'s tasks are there again, and a moment at which nothing was done
   await isThere('and so does the way back, without the list');
 });
 
-test('back from the tour is the welcome screen', async ({ open }) => {
+test('back from the first round is the welcome screen', async ({ open }) => {
   const lab = await open('', small);
-  await lab.click('card.hint');
-  await lab.until('the tour', ({ view }) => view.scenario === 'first_steps');
   await lab.click('card.next');
-  await lab.until('its second step', () => location.search.endsWith('step=2'));
+  await lab.until('the first round', ({ view }) => view.answer === 'invent-copies');
   await lab.page.goBack();
   await lab.place('welcome.purpose');
   await lab.page.goForward();
-  await lab.place('card.back');
+  await lab.until('the round again', ({ view }) => view.answer === 'invent-copies');
 });
 
 test('files and logs have history entries too', async ({ open }) => {

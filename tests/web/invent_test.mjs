@@ -12,7 +12,7 @@ const chapter = (name) => readFileSync(new URL(`../../assets/answers/${name}.md`
 const parts = [...chapter('00_invent_raft').matchAll(/^```raftarium\n(.*?)\n```/gms)]
   .map((block) => JSON.parse(block[1])).filter(({ id }) => id);
 const rounds = parts.filter(({ choice }) => choice);
-const attack = parts.find((part) => part.attack);
+const attack = parts.find((part) => part.board);
 const ending = parts[parts.indexOf(attack) + 1];
 const roundOf = (name) => rounds.find(({ id }) => id === name);
 const rightOf = (round) => round.choice.options.find(({ adds }) => adds);
@@ -165,11 +165,18 @@ test('reading on and an anchor unfold later rounds, but do not count as solving'
   assert.equal(await page.evaluate("localStorage.getItem('raftarium.lessons')"), null);
 });
 
-test('the attack is left to the laboratory', async (tools) => {
+test('the open board is in the laboratory, and can be won with a rule off', async (tools) => {
   const page = await openStory(tools, {}, `#${attack.id}`);
-  assert.ok(!(await page.content()).includes(attack.attack));
-  const lab = await followToLaboratory(tools, page, page.getByRole('link', { name: 'Attack my protocol' }));
-  await lab.until('the attack is open', ({ view, wanted }) => view.answer === wanted, attack.id);
+  const lab = await followToLaboratory(tools, page, page.getByRole('link', { name: 'Attack it in the laboratory' }));
+  await lab.until('the board is open', ({ view, wanted }) => view.answer === wanted, attack.id);
+  await lab.click('switch.2');
+  for (const [made, [server, offer]] of [[1, 'isolate'], [1, 'put'], [2, 'timeout']].entries()) {
+    await awaitsMove(lab, made);
+    await lab.click(`member.${server}`);
+    await lab.click(`offer.${offer}`);
+  }
+  await lab.until('it is won', ({ view }) => view.card.title.startsWith('You broke it in 3 moves'));
+  await tools.picture(lab, 'page-open-board');
 });
 
 test('a round links to its turn, which clicks win, and the repair stops that attack', async (tools) => {
@@ -209,12 +216,8 @@ test('on a phone, a turn is played by touch: a line fails, and Undo allows anoth
   await repair(lab, round, 'tap');
 });
 
-test('the ending leads to a turn, and a challenge\'s link hides the attack from a friend', async (tools) => {
+test('a challenge\'s link hides the attack from a friend', async (tools) => {
   const round = roundOf('invent-better-log');
-  const page = await openStory(tools, {}, `#${ending.id}`);
-  const lab = await followToLaboratory(tools, page, page.getByRole('link', { name: 'The up-to-date rule' }));
-  await showsTitle(lab, `Your turn: ${round.turn.task}`);
-
   const friend = await tools.open(`?answer=${round.id}&challenge=aGVhbC5TMS10aW1lb3V0LlMx`);
   await showsTitle(friend, `A friend dares you to ${round.turn.task}`);
   await awaitsMove(friend, 0);

@@ -12,7 +12,7 @@ test('a new visitor sees an election, takes the tour, and is not asked again aft
   assert.equal((await lab.view()).playing, true);
   await lab.leader();
   await picture(lab, 'page-first-visit');
-  await lab.click('card.hint');
+  await lab.open('?lesson=first_steps');
   const first = await lab.until('the tour', ({ view }) => view.scenario === 'first_steps' && view.card.title);
   await lab.press('Enter');
   await lab.until('the second card', ({ view, wanted }) => view.card.title !== wanted && !view.playing, first);
@@ -82,5 +82,5 @@ test('a reader of the course returns to the welcome screen, which offers to cont
   await lab.place('welcome.next');
   assert.equal((await lab.view()).card.button, 'Continue');
   await lab.press('Enter');
-  await lab.until('the next round', ({ view }) => view.answer === 'invent-pre-vote');
+  await lab.until('the next round', ({ view }) => view.answer === 'figure-2');
 });

@@ -100,7 +100,7 @@ def test_a_new_user_takes_the_first_lesson(open_window, installation):
     screen = open_window("--still", is_new_user=True)
     screen.until("the welcome screen", lambda s: "welcome.purpose" in s["regions"])
     screen.look("welcome")
-    screen.click("card.hint")
+    screen.palette("first steps", "lesson.first_steps")
     screen.until("the lesson", lambda s: s["view"]["scenario"] == "first_steps")
     titles = []
     while "That is the core of Raft" not in titles:

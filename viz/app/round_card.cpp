@@ -51,9 +51,9 @@ void argue(const classroom::PlayedAnswer& round, const classroom::Outlook& outlo
   } else if (!outlook.confirmed.empty()) {
     puzzle.argument = base::text(
         "A majority has ", outlook.confirmed,
-        ", so a winner needs a vote from one of them, and they refuse any log that is behind theirs. All other logs come from a leader that had ",
+        ", a winner needs one of their votes, and they refuse any log that is behind theirs. A log that is not behind comes from a leader that had ",
         outlook.confirmed,
-        ", so every future leader has it, if servers do not lie and disks keep what they synced.");
+        ", so every winner has it, if servers do not lie and disks keep what they synced.");
   }
 }
 

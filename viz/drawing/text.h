@@ -404,8 +404,7 @@ inline constexpr const char* kGallerySearch = "Search";
 inline constexpr const char* kGalleryEmpty = "No matching lessons, scenarios or exercises.";
 
 // Empty states
-inline constexpr const char* kNoStory =
-    "Nothing has happened yet. Press Play, or step one event at a time.";
+inline constexpr const char* kNoStory = "Nothing has happened yet.";
 inline constexpr const char* kStoryWaits = "The story begins when the question is answered.";
 inline constexpr const char* kNoMember =
     "Click a server, or press its number, to see its term, vote, log and timers. Drag across links to cut them. "

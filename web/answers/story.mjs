@@ -69,8 +69,7 @@ function roundParts(course, answer, next) {
     sheet('before', round.before), sheet('after', round.after, round.added),
     onward && `<p class="ways onward">${onward}</p>`,
   ] : [
-    `<p class="ways"><a class="attack" href="${escaped(laboratory + run.variants[run.usual].steps.at(-1).link)}">` +
-      'Attack my protocol in the laboratory</a></p>',
+    `<p class="ways"><a class="attack" href="${laboratory}&#38;moves=">Attack it in the laboratory</a></p>`,
     sheet('after', round.after),
   ];
   const turn = round.task &&

@@ -101,10 +101,16 @@ base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const l
   }
   if (read && run.puzzle) read = read_puzzle_in_link(*run.puzzle, link, position);
   if (read) read = read_choice_in_link(run, link, position);
-  if (read)
+  // Up to release 9, the last round had steps to watch.
+  if (read && run.puzzle && run.puzzle->is_open() && !position.moves && link.has("step")) {
+    read = read_ordinal(link, "step", lab::kMaxAnswerSteps, position.step);
+    position.moves.emplace();
+    position.step.reset();
+  } else if (read) {
     read = read_ordinal(link, "step",
                         position.moves ? kMaxStepsOfAttack : run.variants[position.variant].steps.size(),
                         position.step);
+  }
   if (!read) return read.error();
   return position;
 }

@@ -2,7 +2,8 @@ raftarium_test(
   NAME classroom
   SOURCES
     answers_test.cpp invent_raft_test.cpp
-    puzzle_test.cpp exercises_test.cpp exhaustive.cpp fairness_test.cpp former_test.cpp
+    puzzle_test.cpp
+    open_board_test.cpp exercises_test.cpp exhaustive.cpp fairness_test.cpp former_test.cpp
     generated_test.cpp lesson_check_test.cpp own_tasks_test.cpp questions_test.cpp repair_test.cpp trial_test.cpp
     game_test.cpp
   DEPENDS classroom hunt

@@ -124,12 +124,8 @@ TEST_SUITE("answers") {
     EXPECT(listed == built_in);
     std::vector<CourseItem> path{first_path().front()};
     while (const auto next = next_in_course(path.back(), true)) path.push_back(*next);
-    // Figure 2 is listed on the path, and leads back to it, but nothing leads to it.
-    std::vector<CourseItem> offered = first_path();
-    const CourseItem figure{CourseItem::Kind::Answer, "figure-2"};
-    EXPECT(std::erase(offered, figure) == 1);
-    EXPECT(path == offered);
-    EXPECT(next_in_course(figure, true)->name == "invent-done");
+    EXPECT(path == first_path());
+    EXPECT(next_in_course({CourseItem::Kind::Answer, "invent-done"}, true)->name == "figure-2");
   }
 
   TEST_CASE("the handbook follows the course's chapters, and the course does not lead on to it") {

@@ -5,10 +5,13 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <functional>
+#include <set>
 
 #include "base/text.h"
 #include "classroom/answer_check.h"
 #include "classroom/answers.h"
+#include "classroom/board.h"
 #include "classroom/played_answer.h"
 #include "classroom/reading.h"
 #include "support/test.h"
@@ -19,7 +22,7 @@ namespace {
 std::vector<const lab::Answer*> rounds_with_turn() {
   std::vector<const lab::Answer*> rounds;
   for (const lab::Answer& answer : invent_raft().answers) {
-    if (answer.run && answer.run->puzzle) rounds.push_back(&answer);
+    if (answer.run && answer.run->puzzle && answer.run->has_choice) rounds.push_back(&answer);
   }
   return rounds;
 }
@@ -144,7 +147,7 @@ TEST_SUITE("the reader's turn") {
                 INFO(line);
                 const Attack attack = play_attack(*round, moves).value();
                 EXPECT(attack.wins == wins);
-                EXPECT(puzzle.goal.reached.holds(attack.run.at_step(attack.run.ends.size() - 1).world()) ==
+                EXPECT(puzzle.goal->reached.holds(attack.run.at_step(attack.run.ends.size() - 1).world()) ==
                        wins);
                 const auto is_given = [&](const lab::Advice& one) { return one.says == attack.failure; };
                 EXPECT(std::any_of(puzzle.advice.begin(), puzzle.advice.end(), is_given) == !wins);
@@ -174,6 +177,42 @@ TEST_SUITE("the reader's turn") {
                   EXPECT_MESSAGE(against_repair(finished, moves).holds, round->id, lab::labels_of(moves));
                 return true;
               }).ok());
+    }
+  }
+
+  TEST_CASE("Raft itself never meets a round's goal, even with one move more") {
+    for (const lab::Answer* round : rounds_with_turn()) {
+      lab::Answer finished = *round;
+      finished.run->settings = find_answer("invent-attack").answer->run->settings;
+      lab::Puzzle longer = *round->run->puzzle;
+      ++longer.par;
+      for (lab::Allowance& one : longer.allowed) ++one.times;
+      const Attack start = play_attack(*round, {}).value();
+      const Board board(longer, scenario_of_answer(finished, start.variant).value(),
+                        start.run.ends.back().time_us);
+      std::size_t lines = 0;
+      const std::function<void(const Board&)> search = [&](const Board& from) {
+        ++lines;
+        EXPECT_MESSAGE(!from.has_won(), round->id, ": ", lab::labels_of(from.moves()));
+        for (const lab::Move& move : from.possible_moves()) {
+          Board next = from;
+          next.make(move);
+          search(next);
+        }
+      };
+      search(board);
+      EXPECT(lines > 4);
+    }
+  }
+
+  TEST_CASE("no move of a solution is the only possible one, and no two have the same solution") {
+    std::set<std::string> solutions;
+    for (const lab::Answer* round : rounds_with_turn()) {
+      CAPTURE(round->id);
+      const lab::Moves& solution = round->run->puzzle->solution;
+      EXPECT(solutions.insert(lab::to_link(solution)).second);
+      for (lab::Moves made; made.size() < solution.size(); made.push_back(solution[made.size()]))
+        EXPECT(play_attack(*round, made)->next.size() > 1);
     }
   }
 
@@ -391,7 +430,7 @@ TEST_SUITE("the reader's turn") {
   TEST_CASE("a repair that only evades the goal's wording is reported") {
     lab::Answer round = *find_answer("invent-votes").answer;
     lab::Puzzle puzzle = *round.run->puzzle;
-    puzzle.goal.reached = *lab::Predicate::parse("leaders == 2 and S3.vote == S5", 5);
+    puzzle.goal->reached = *lab::Predicate::parse("leaders == 2 and S3.vote == S5", 5);
     round.run->puzzle = std::make_shared<const lab::Puzzle>(std::move(puzzle));
     for (lab::AnswerVariant& option : round.run->variants) {
       if (!option.adds.empty()) option.changes = "may_vote=votedFor == none";

@@ -179,8 +179,8 @@ TEST_SUITE("answers on the screen") {
   TEST_CASE("the first path goes on where the host stores nothing") {
     Host host;
     host.kept = [](const std::string&) { return std::string(); };
-    Asker student("?answer=invent-attack&step=3", {390, 664}, host);
-    for (const char* next : {"invent-done", "invent-pre-vote"}) {
+    Asker student("?answer=invent-done", {390, 664}, host);
+    for (const char* next : {"figure-2", "invent-pre-vote"}) {
       student.push("card.next");
       EXPECT(student.view("answer") == next);
     }

@@ -79,7 +79,7 @@ TEST_SUITE("anything") {
     for (
         const char* line :
         {"load ?gallery | drop tests/released/eighth/submission.json | press card.leave | reload",
-         "load ?answer=invent-attack&step=3 | press card.next | press card.next | press answer.laboratory | "
+         "load ?answer=invent-attack&step=3 | press switch.8 | press card.show | press answer.laboratory | "
          "press answer.watch",
          "load ?answer=invent-terms&challenge&position=5",
          "load ?answer=invent-commit&moves= | press card.show | share | reload",

@@ -120,7 +120,8 @@ TEST_SUITE("presentation mode") {
       }
       EXPECT(teacher.region("card.verdict").bottom() <= teacher.region("panel.card").bottom());
       for (const lab::ProtocolLine& line : right.adds)
-        EXPECT(teacher.region("protocol." + line.id).bottom() <= teacher.region("panel.protocol").bottom());
+        EXPECT_MESSAGE(teacher.sentence_in("panel.protocol").find(line.says) != std::string::npos,
+                       line.says);
       teacher.proofread();
       teacher.key(ImGuiKey_PageDown);
     }

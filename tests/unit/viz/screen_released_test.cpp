@@ -122,7 +122,12 @@ void expect_answer(Screen& screen, const nlohmann::json& then) {
   const std::shared_ptr<const AnswerCard> card = screen.app().workbench().selection().answer;
   REQUIRE(card != nullptr);
   EXPECT(card->answer == card->find(then["answer"].get<std::string>()).answer);
-  if (then.contains("step")) EXPECT(card->position.step == then["step"].get<std::size_t>() - 1);
+  // The open board has taken the place of the last round's steps.
+  if (then["answer"] == "invent-attack") {
+    EXPECT((card->puzzle && card->puzzle->is_open));
+  } else if (then.contains("step")) {
+    EXPECT(card->position.step == then["step"].get<std::size_t>() - 1);
+  }
   if (then.contains("position")) EXPECT(card->variant().name == then["position"].get<std::string>());
   if (then.contains("harms")) EXPECT(card->variant().harms == then["harms"].get<bool>());
   if (then.contains("digest"))

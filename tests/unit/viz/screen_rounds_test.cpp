@@ -69,6 +69,19 @@ void choose(Asker& student, const lab::AnswerVariant& option) {
   student.push(button_of(student, option));
 }
 
+constexpr const char* kChapterWithSearch = R"(# Mine
+## Can anything break it?
+**This is the paper's Raft.**
+```raftarium
+{ "raftarium": 8, "title": "T", "duration": "2s", "cluster": { "dialect": "paper", "members": 3 } }
+```
+```raftarium
+{ "attack": "See section 5.4.3.", "steps": [{ "until": "leaders == 1", "say": "One leads.", "check": "leaders == 1" }] }
+```
+## Further reading
+The paper.
+)";
+
 std::string link_of(Asker& student) { return student.app().link_to_task(false); }
 
 Host host_with_storage(std::map<std::string, std::string>& stored) {
@@ -309,7 +322,8 @@ TEST_SUITE("Invent Raft on the screen") {
         }
       }
     }
-    student.go("?answer=invent-attack&step=3");
+    REQUIRE(student.app().open_text("mine.md", kChapterWithSearch).ok());
+    student.go("?lesson=mine&step=1");
     student.use("Attack my protocol");
     student.app().steer(cmd::TogglePlay{});
     student.draw(3);
@@ -400,12 +414,14 @@ TEST_SUITE("Invent Raft on the screen") {
 
   TEST_CASE("a rule on the sheet leads to the round that demanded it") {
     Asker student("?answer=invent-better-log");
-    student.push("protocol.stale");
-    EXPECT(student.words_in("protocol.reason").starts_with("Added after this failure: "));
+    EXPECT_FALSE(student.has("protocol.rule"));
+    student.push("protocol.invent-stale");
+    EXPECT(student.words_in("protocol.rule").starts_with("Everyone: Reject any message"));
+    EXPECT(student.words_in("protocol.reason").starts_with("Without it: "));
     EXPECT(student.view("answer") == "invent-better-log");
     student.push("protocol.again");
     EXPECT(student.view("answer") == "invent-stale");
-    student.go("?answer=invent-commit");
+    student.go("?answer=invent-copies");
     student.push("protocol.commit");
     EXPECT(student.words_in("protocol.reason") == "You began with this rule.\n");
   }
@@ -457,19 +473,27 @@ The paper.
     std::string request;
     Host host;
     host.search = [&](const std::string& asked) { request = asked; };
-    Asker student("?answer=invent-attack&step=3", {1280, 800}, host);
-    student.click("card.next");
-    EXPECT(student.card().busy);
+    Asker student("?answer=invent-done", {1280, 800}, host);
     REQUIRE(request.starts_with(lab::kVerdictRequest));
     const auto asked = lab::parse_scenario("request", request.substr(lab::kVerdictRequest.size()));
     const hunt::WhatIfLimits brief{.harm_steps = 50'000, .progress_runs = 20, .states = 100};
-    student.app().searched(lab::to_json(hunt::what_if(asked->cluster, brief)), true);
+    const std::string report = lab::to_json(hunt::what_if(asked->cluster, brief));
+    student.app().searched(report, true);
+    student.draw(3);
+    EXPECT(student.sentence_in("record.search").ends_with("That is evidence, but not a proof. "));
+    student.proofread();
+
+    REQUIRE(student.app().open_text("mine.md", kChapterWithSearch).ok());
+    student.go("?lesson=mine&step=1");
+    student.click("card.next");
+    EXPECT(student.card().busy);
+    student.app().searched(report, true);
     student.draw(3);
     EXPECT(student.card().title.starts_with("Nothing broke in "));
     EXPECT(student.card().title.ends_with("not a proof."));
     student.proofread();
     student.click("card.next");
-    EXPECT(student.view("answer") == "invent-done");
+    EXPECT(student.words_in("answer.text").starts_with("The paper."));
   }
 
   TEST_CASE("a line of Figure 2 opens its code") {
@@ -490,7 +514,7 @@ The paper.
       visitor.app().welcome();
       visitor.draw(3);
       EXPECT(visitor.words_in("card.next") == (is_new ? "Invent Raft\n" : "Continue\n"));
-      EXPECT(visitor.words_in("welcome.next").starts_with(is_new ? "From one server" : "Round 2 of 10"));
+      EXPECT(visitor.words_in("welcome.next").starts_with(is_new ? "Ten rounds" : "Round 2 of 10"));
       visitor.key(ImGuiKey_Enter);
       visitor.draw(3);
       EXPECT(visitor.view("answer") == round);

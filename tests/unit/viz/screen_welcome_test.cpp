@@ -55,7 +55,7 @@ TEST_SUITE("the first visit") {
       EXPECT(in_one_line(visitor.words_in("welcome.purpose")) ==
              "Raft keeps servers in agreement, even when some of them fail. ");
       EXPECT(visitor.words_in("card.next") == "Invent Raft\n");
-      EXPECT(visitor.has("card.hint"));
+      EXPECT_FALSE(visitor.has("card.hint"));
       EXPECT(visitor.words_in("card.leave") == "Play freely\n");
       const Rect stage = visitor.region("stage");
       EXPECT(stage.w * stage.h > 0.4F * size.x * size.y);
@@ -124,13 +124,14 @@ TEST_SUITE("the first visit") {
     EXPECT(visitor.view("playing") == "false");
   }
 
-  TEST_CASE("the tour begins with a click, and leaves no session behind") {
+  TEST_CASE("the tour opens by its address, and the welcome screen leaves no session behind") {
     NewDevice device;
     Screen visitor({1280, 800}, device.host());
     visitor.app().welcome();
     visitor.play_until(1'500'000);
     visitor.app().keep_session();
-    visitor.click("card.hint");
+    REQUIRE(visitor.app().open_link("?lesson=first_steps").ok());
+    visitor.draw(3);
     EXPECT(visitor.view("scenario") == "first_steps");
     EXPECT(visitor.view("card").find("1 of 7") != std::string::npos);
     EXPECT_FALSE(visitor.app().resume(0));

@@ -91,7 +91,7 @@ void lay_out_moves(const DockRoom& room, Column& column) {
   const bool was_listed = listed == card.id;
   // The open board shows only its last moves.
   const std::size_t in_sight =
-      ui.narrow() ? 1 : static_cast<std::size_t>(std::max(2.0F, column.width / 150) - 1);
+      ui.narrow() ? 1 : static_cast<std::size_t>(std::max(2.0F, column.width / 140) - 1);
   const std::size_t first = card.puzzle->is_open ? made.size() - std::min(made.size(), in_sight) : 0;
   const std::size_t end =
       card.puzzle->is_open ? made.size() + (possible.empty() ? 0 : 1) : card.puzzle->par;

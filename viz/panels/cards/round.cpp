@@ -122,13 +122,13 @@ void draw_round_card(const DockRoom& room) {
     const auto add_argument = [&] {
       if (card.puzzle->argument.empty()) return;
       column.paragraph(
-          card.puzzle->warns ? ui.semibold(size, theme.warning) : ui.regular(size - 1.5F, theme.muted),
+          card.puzzle->warns ? ui.semibold(size, theme.warning) : ui.regular(size - 1, theme.text),
           card.puzzle->argument, card.puzzle->warns ? "card.warning" : "card.argument");
     };
     // On a phone, a long argument must not push the moves out of sight.
     const bool argues_first = !ui.narrow() || card.puzzle->warns || card.puzzle->is_rule_off;
     if (argues_first) add_argument();
-    column.gap(is_on_projector(room) || card.puzzle->is_open ? 0 : 6);
+    column.gap(is_on_projector(room) || (card.puzzle->is_open && ui.narrow()) ? 0 : 6);
     lay_out_moves(room, column);
     if (ui.narrow()) lay_out_other_buttons(room, column);
     if (!argues_first) add_argument();

@@ -135,7 +135,11 @@ void Recoveries::note(const sim::World& world, const Memory& memory, const sim::
   if ((is(RaftKind::BecamePreCandidate) || is(RaftKind::BecameCandidate)) && absences_.contains(event.node))
     absence_of(event.node).has_pre_voted = is(RaftKind::BecamePreCandidate);
   if (is(RaftKind::BecameLeader)) {
-    for (auto& [node, absence] : absences_) absence.has_pre_voted = false;
+    for (auto& [node, absence] : absences_) {
+      absence.has_pre_voted = false;
+      if (reaches(world, event.raft.node, node))
+        absence.has_left = false;  // it was the old leader that had left
+    }
   }
   // Reordered messages are rejected too, but only a follower that has confirmed nothing is news.
   if (is(RaftKind::ProbeBack) && event.node == leader &&

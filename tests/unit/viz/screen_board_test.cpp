@@ -1,0 +1,138 @@
+// The open board of Invent Raft on the screen, and the story's ending.
+
+#include <map>
+#include <string>
+
+#include "asker.h"
+#include "base/text.h"
+#include "classroom/answers.h"
+
+namespace raftarium::viz {
+namespace {
+
+class BoardPlayer : public Asker {
+ public:
+  explicit BoardPlayer(const std::string& link = "?answer=invent-attack&moves=", Vec2 size = {1280, 800})
+      : Asker(link, size, sharing_host()) {}
+
+  // The link that was shared last, by any player.
+  static std::string& shared() {
+    static std::string link;
+    return link;
+  }
+  void watch_moves() {
+    for (int frames = 0; card().puzzle->is_playing; ++frames, draw(1, 0.25)) REQUIRE(frames < 2000);
+    draw(2);
+  }
+  void play(const std::string& moves) {
+    const lab::Moves all = *lab::moves_in_link(moves);
+    for (const lab::Move& move : all) {
+      click(base::text("member.", move.server.value()));
+      click(std::string("offer.") + sim::describe(move.action));
+      watch_moves();
+      proofread();
+    }
+  }
+  void flip(int rule) {
+    if (has("round.protocol")) push("round.protocol");
+    push(base::text("switch.", rule));
+  }
+
+ private:
+  static Host sharing_host() {
+    Host host;
+    host.share = [](const std::string& link) { shared() = link; };
+    return host;
+  }
+};
+
+}  // namespace
+
+TEST_SUITE("the open board on the screen") {
+  TEST_CASE("after each move, every server says whether it could win, and the card says why") {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 664}}) {
+      CAPTURE(size.x);
+      BoardPlayer reader("?answer=invent-attack&moves=", size);
+      reader.play("put.S1-isolate.S3-put.S1-crash.S1-heal.S3-timeout.S3");
+      EXPECT(reader.card().title == "Make Raft lose y=2. Every move is allowed.");
+      EXPECT(reader.words_in("outlook.1").starts_with("Yes, "));
+      EXPECT(reader.words_in("outlook.2") == "Yes\nand it has y=2\n");
+      EXPECT(reader.words_in("outlook.3").starts_with("No\n"));
+      EXPECT(reader.card().puzzle->argument.ends_with(
+          "if servers do not lie and disks keep what they synced."));
+      if (size.x > 390) EXPECT((reader.has("protocol.lit.8") && !reader.has("protocol.lit.7")));
+      for (const char* name : {"card.back", "card.start_over", "card.give_up"}) EXPECT(reader.has(name));
+      reader.push("card.back");
+      EXPECT(reader.card().puzzle->made.size() == 5);
+      reader.push("card.start_over");
+      EXPECT(reader.card().puzzle->made.empty());
+    }
+  }
+
+  TEST_CASE("with a rule off the stage warns, the attack wins, and the same moves fail with the rule on") {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
+      CAPTURE(size.x);
+      BoardPlayer reader("?answer=invent-attack&moves=", size);
+      reader.flip(8);
+      reader.play("isolate.S2-put.S1");
+      EXPECT(reader.sentence_in("card.warning") ==
+             "S2 lacks the confirmed x=1, but could win an election. ");
+      reader.play("heal.S2-timeout.S2");
+      EXPECT(reader.card().title.starts_with("You broke it in 4 moves."));
+      EXPECT(reader.card().verdict.ends_with("and now no server has it."));
+      reader.push("card.next");
+      reader.watch_moves();
+      EXPECT(reader.card().title == "With the rule on, the same moves fail.");
+      EXPECT(reader.card().puzzle->made.size() == 4);
+      reader.push("card.give_up");
+      EXPECT(reader.view("answer") == "invent-done");
+      EXPECT(reader.sentence_in("record.rules").ends_with(": 1 of 7 "));
+    }
+  }
+
+  TEST_CASE("each switch has a hint and Show me, which earns no place in the record") {
+    BoardPlayer reader;
+    for (const int rule : {2, 4, 6, 7, 8, 9, 10}) {
+      CAPTURE(rule);
+      reader.flip(rule);
+      EXPECT(reader.card().puzzle->made.empty());
+      reader.push("card.hint");
+      EXPECT(reader.card().verdict.starts_with("Hint: "));
+      reader.push("card.show");
+      reader.watch_moves();
+      EXPECT(reader.card().title.starts_with("This breaks it in "));
+      reader.proofread();
+    }
+    reader.push("card.give_up");
+    EXPECT(reader.sentence_in("record.rules").ends_with(": 0 of 7 "));
+  }
+
+  TEST_CASE("a dare hides the attack, and a stranger gets some context and a way to round 1") {
+    {
+      BoardPlayer reader("?answer=invent-attack&off=invent-commit");
+      reader.play("isolate.S1-put.S1-timeout.S3");
+      reader.push("card.dare");
+    }
+    EXPECT(BoardPlayer::shared().find("isolate") == std::string::npos);
+    BoardPlayer stranger(BoardPlayer::shared());
+    EXPECT(stranger.card().title == "A friend broke this in 3 moves. Can you?");
+    EXPECT(stranger.card().verdict.starts_with("Raft's leader copies each write"));
+    stranger.proofread();
+    stranger.push("card.show");
+    stranger.watch_moves();
+    EXPECT(lab::to_link(stranger.card().puzzle->made) == "isolate.S1-put.S1-timeout.S3");
+    stranger.push("card.round_1");
+    EXPECT(stranger.view("answer") == "invent-copies");
+  }
+
+  TEST_CASE("the ending has one button to share, and one next step") {
+    BoardPlayer reader("?answer=invent-done");
+    reader.push("card.hint");
+    EXPECT(BoardPlayer::shared() == "?answer=invent-attack&moves=");
+    EXPECT_FALSE(reader.has("link.1"));
+    reader.push("card.next");
+    EXPECT(reader.view("answer") == "figure-2");
+  }
+}
+
+}  // namespace raftarium::viz
