@@ -185,10 +185,10 @@ TEST_SUITE("Invent Raft on the screen") {
       watch_consequences(student);
     }
     EXPECT(student.card().verdict ==
-           "That did not work. S3 has won, and it has x = 9. Undo, and try again.");
+           "That did not work. S3 has won, and it has z = 9. Undo, and try again.");
     EXPECT(student.app().workbench().activity().position_in_link() == "&moves=heal.S1-timeout.S3");
     student.push("card.hint");
-    EXPECT(student.card().verdict.starts_with("Hint: Which server lacks x = 9?"));
+    EXPECT(student.card().verdict.starts_with("Hint: Which server lacks z = 9?"));
     student.push("card.back");
     EXPECT(student.card().puzzle->made.size() == 1);
     student.push("card.back");
