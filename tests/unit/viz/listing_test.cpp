@@ -209,7 +209,7 @@ TEST_SUITE("listing") {
       REQUIRE(student.view("focus") == next_focus);
     };
     const auto down_to = [&](const std::string& stop) {
-      for (int presses = 0; presses < 5 && student.view("focus") != stop; ++presses)
+      for (int presses = 0; presses < 8 && student.view("focus") != stop; ++presses)
         student.key(ImGuiKey_DownArrow);
       REQUIRE(student.view("focus") == stop);
     };

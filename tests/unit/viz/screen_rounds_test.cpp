@@ -174,7 +174,7 @@ TEST_SUITE("Invent Raft on the screen") {
   TEST_CASE("a line that fails says why, Undo takes a move back, and other actions change nothing") {
     Asker student("?answer=invent-better-log&moves=");
     const std::uint64_t position = student.frame().digest;
-    student.app().act(*lab::parse_action(R"({"do": "crash", "node": "S3"})", 3));
+    student.app().act(*lab::parse_action(R"({"do": "restart", "node": "S2"})", 3));
     student.draw(2);
     EXPECT(student.app().notice().starts_with("That is no move in this turn."));
     EXPECT(student.frame().digest == position);
@@ -197,8 +197,9 @@ TEST_SUITE("Invent Raft on the screen") {
     watch_consequences(student);
     EXPECT(student.card().title.starts_with("S3 voted for S1"));
     EXPECT_FALSE(student.app().workbench().chrome().is_done("attack:invent-better-log"));
-    student.go("?answer=invent-better-log&moves=crash.S3");
-    EXPECT(student.app().notice().starts_with("move 1: expected one of Time out S3, Reconnect S1"));
+    student.go("?answer=invent-better-log&moves=restart.S2");
+    EXPECT(student.app().notice().starts_with(
+        "move 1: expected one of Write at S1, Crash S1, Crash S3, Time out S3, Isolate S3, Reconnect S1"));
   }
 
   TEST_CASE("a second question stands under the answer to the first, not under the loss") {
@@ -253,18 +254,18 @@ TEST_SUITE("Invent Raft on the screen") {
   }
 
   TEST_CASE("a challenge's link opens its round's turn, and hides the friend's attack until Show me") {
-    Asker student("?answer=invent-stale&challenge=" +
-                  lab::to_challenge(*lab::moves_in_link("put.S1-heal.S1")));
+    Asker student("?answer=invent-terms&challenge=" +
+                  lab::to_challenge(*lab::moves_in_link("timeout.S2-crash.S1")));
     EXPECT((student.card().puzzle->made.empty() && student.card().title.starts_with("A friend dares you")));
-    make_move(student, *lab::parse_move("heal S1"));
+    make_move(student, *lab::parse_move("crash S1"));
     watch_consequences(student);
     student.app().steer(cmd::OpenLaboratory{});
     student.draw(3);
     student.push("answer.watch");
-    EXPECT(lab::to_link(student.card().puzzle->made) == "heal.S1");
+    EXPECT(lab::to_link(student.card().puzzle->made) == "crash.S1");
     student.use("Show me");
     watch_consequences(student);
-    EXPECT(link_of(student).starts_with("?answer=invent-stale&moves=put.S1-heal.S1&challenge="));
+    EXPECT(link_of(student).starts_with("?answer=invent-terms&moves=timeout.S2-crash.S1&challenge="));
     for (const char* mistake : {"&first=9", "&position=2", "&step=90"}) {
       student.go(base::text("?answer=invent-better-log&moves=heal.S1", mistake));
       EXPECT((student.card().puzzle->made.size() == 1 && student.app().notice().starts_with("link: ")));
