@@ -87,7 +87,7 @@ async function repair(lab, round, press) {
     await showsTitle(lab, `You chose: ${right.first}.`);
     await lab[press](`card.choice.${options.filter(({ first }) => first === right.first).indexOf(right)}`);
   }
-  for (const [at, says] of sentencesOf(round.turn.stopped).entries()) {
+  for (const [at, says] of sentencesOf({ ...round.turn.stopped, then: right.then }).entries()) {
     if (at > 0) await lab[press]('card.next');
     await showsTitle(lab, says);
   }
