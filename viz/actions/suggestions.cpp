@@ -60,7 +60,7 @@ Suggestions::Next next_of(const Frame& frame, bool has_crashed, bool is_split) {
   if (count_waiting(frame) > 0) return Next::None;
   if (!has_written && (has_crashed || is_split || frame.requests.empty())) return Next::Write;
   if (has_crashed || (!is_split && !has_tried_crash)) return Next::Process;
-  return is_split || !has_tried_split ? Next::Network : Next::None;
+  return is_split || !has_tried_split ? Next::Network : Next::Mechanism;
 }
 
 }  // namespace
@@ -85,6 +85,14 @@ Suggestions suggestions_for(const Frame& frame) {
     all.faults[1] = {"Heal the network", kSplit, nullptr,
                      [](const Frame&) { return about(CommandKind::HealAll, raft::kNone); }};
   return all;
+}
+
+const Mechanism* next_mechanism(const Frame& frame, std::string_view scenario) {
+  for (std::size_t i = 1; i < kMechanisms.size(); ++i) {
+    const Mechanism& before = kMechanisms.at(i - 1);
+    if (scenario == before.scenario) return frame.time_us >= before.shown_us ? &kMechanisms.at(i) : nullptr;
+  }
+  return suggestions_for(frame).next == Suggestions::Next::Mechanism ? &kMechanisms.front() : nullptr;
 }
 
 }  // namespace raftarium::viz

@@ -98,6 +98,8 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   sight.suggestions = bench_.chrome().can_hide_controls && bench_.chrome().can_edit && !sight.dock_open &&
                       (guide.has_few_controls || !ui.narrow());
   if (guide.has_few_controls) hide_unwanted_panels(sight, bench_.chrome(), selection);
+  bench_.selection().guide.request_resumes =
+      sight.suggestions && guide.has_few_controls && !bench_.chrome().card && !bench_.chrome().playing;
   bench_.selection().guide.suggests_write = sight.suggestions && !bench_.chrome().card &&
                                             bench_.chrome().playing &&
                                             suggestions_for(frame).next == Suggestions::Next::Write;

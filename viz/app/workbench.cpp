@@ -359,7 +359,7 @@ void Workbench::follow_controls() {
                               view() == View::Watch && !shows_preview_ && !chrome_.shows_exercise() &&
                               !chrome_.shows_game();
   guide.has_few_controls = chrome_.can_hide_controls && !selection().all_controls;
-  guide.suggests_write = false;
+  guide.suggests_write = guide.request_resumes = false;
   if (!chrome_.can_hide_controls || chrome_.settings.kind != SettingsAccess::Kind::All) return;
   const auto& names = changed_settings_.follow(timeline(), built_in_, screen_.frame().cluster_now);
   if (guide.has_few_controls) chrome_.settings.names = names;

@@ -106,10 +106,11 @@ void press_client_buttons(const Stage& stage, CommandSink& commands) {
         box.center(), label, Align::Center);
     return pressed;
   };
-  if (buttons > 1 && is_pressed("stage.write", "Write", text::kClient))
-    commands.act(next_put(stage.frame, raft::kNone));
-  if (buttons > 0 && is_pressed("stage.read", "Read", text::kRead))
-    commands.act(next_read(stage.frame, raft::kNone));
+  const bool writes = buttons > 1 && is_pressed("stage.write", "Write", text::kClient);
+  const bool reads = buttons > 0 && is_pressed("stage.read", "Read", text::kRead);
+  if (!writes && !reads) return;
+  commands.act(writes ? next_put(stage.frame, raft::kNone) : next_read(stage.frame, raft::kNone));
+  if (stage.selection.guide.request_resumes) commands.steer(cmd::TogglePlay{});
 }
 
 // The decision's arrow takes its place.

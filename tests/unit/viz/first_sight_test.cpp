@@ -236,7 +236,7 @@ TEST_SUITE("first sight") {
     visitor.expect_caption("S1 crashes.", 1);
   }
 
-  TEST_CASE("the blue button leads from a write to a crash, a catch-up and a partition") {
+  TEST_CASE("the blue button leads from a write to a crash, a catch-up, a partition and the mechanisms") {
     FreePlayer visitor;
     using Next = Suggestions::Next;
     const auto press_next = [&](Next next, const char* button) {
@@ -255,6 +255,20 @@ TEST_SUITE("first sight") {
     visitor.expect_caption("cannot commit", 1);
     press_next(Next::Network, "try.undo_split");
     EXPECT(visitor.frame().islands.size() == 1);
+    for (const Mechanism& mechanism : kMechanisms) {
+      const auto is_next = [&] {
+        return next_mechanism(visitor.frame(), visitor.view("scenario")) == &mechanism;
+      };
+      REQUIRE_MESSAGE(visitor.seconds_until(is_next, 60) < 60, std::string(mechanism.control));
+      visitor.click(mechanism.control);
+    }
+  }
+
+  TEST_CASE("a read during a pause is played") {
+    FreePlayer visitor;
+    visitor.click("transport.play");
+    visitor.click("stage.read");
+    EXPECT(visitor.view("playing") == "true");
   }
 }
 

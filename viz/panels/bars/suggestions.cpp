@@ -52,9 +52,12 @@ void draw_suggestions(const DockRoom& room) {
   }
   row.cut_left(20);
   draw_row_title(ui, row, "See");
+  const Mechanism* next = chrome.playing && !chrome.card ? next_mechanism(frame, chrome.scenario) : nullptr;
   for (const Mechanism& one : kMechanisms) {
     const Control& control = control_named(one.control);
-    if (ui.button(row.cut_left(ui.button_width(one.label)), {one.control, one.label, one.point, ""}))
+    if (ui.button(row.cut_left(ui.button_width(one.label)),
+                  {one.control, one.label, one.point, "", Icon::None,
+                   &one == next ? Button::Style::Primary : Button::Style::Plain}))
       perform(control, frame, selection, commands);
     ui.call(one.command);
     row.cut_left(kSuggestionGap);

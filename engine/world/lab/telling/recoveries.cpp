@@ -190,7 +190,7 @@ bool Recoveries::follow(const sim::World& world, NodeId leader, NodeId follower,
                   ? "It has every committed entry now"
                   : "It has every entry that " + world.name(leader) + " knows to be committed",
               ", through index ", committed.last.index, "."),
-         raft::Rule::SendEntries);
+         absence.is_overwritten ? raft::Rule::AppendConflict : raft::Rule::SendEntries);
   } else if (absence.has_left && !absence.is_overwritten) {
     tell(follows, committed.is_complete ? "It has missed no committed entry." : "",
          raft::Rule::SendEntries);
