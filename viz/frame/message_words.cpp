@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/changed_rules.h"
 #include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
 
@@ -68,8 +69,14 @@ Words label_of(const Frame& frame, const MessageView& view) {
   const MemberView* receiver = view.is_probe ? find_member(frame, m.to) : nullptr;
   const EntryView* asked =
       receiver != nullptr && frame.player == raft::kNone ? entry_at(*receiver, m.index) : nullptr;
-  if (view.is_probe && (asked == nullptr || asked->term != m.log_term))
+  if (view.is_probe && (asked == nullptr || asked->term != m.log_term)) {
+    // Without Raft's consistency check, the commit index is what acts.
+    const sim::ChangedRules* rules =
+        frame.cluster != nullptr ? frame.cluster->changed_rules.get() : nullptr;
+    if (rules != nullptr && rules->answers(raft::Condition::LogMatches))
+      return "committed up to " + digits(m.commit.value());
     return "have " + digits(m.index.value()) + " of term " + digits(m.log_term.value()) + "?";
+  }
   switch (raft::apparent_type(m)) {
     case Type::MsgProp:
       return "forwarded write";

@@ -66,11 +66,6 @@ struct CalmScreen : Screen {
     for (const std::string& fault : line_faults(texts, lines, app().regions())) faults += "\n    " + fault;
     return faults;
   }
-  std::string sentence_in(const std::string& name) {
-    std::string words = has(name) ? words_in(name) : "";
-    std::replace(words.begin(), words.end(), '\n', ' ');
-    return words;
-  }
 };
 
 std::string calm_scenario(int servers, const std::string& actions) {

@@ -4,6 +4,7 @@
 
 #include <imgui.h>
 
+#include <algorithm>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -73,6 +74,12 @@ class Screen {
   std::vector<NotedText> written(const std::function<void()>& front_end);
   std::string words_in(const std::string& name, const std::vector<NotedText>& all) const;
   std::string words_in(const std::string& name) { return words_in(name, written()); }
+  // In one line; empty if there is no such region.
+  std::string sentence_in(const std::string& name) {
+    std::string words = has(name) ? words_in(name) : "";
+    std::replace(words.begin(), words.end(), '\n', ' ');
+    return words;
+  }
 
   // As a screen reader does: by role and name, without a position. A name may be the beginning of the element's.
   const Listed* element(Listed::Role role, const std::string& name);  // null if there is none

@@ -124,7 +124,7 @@ void expect_answer(Screen& screen, const nlohmann::json& then) {
   EXPECT(card->answer == card->find(then["answer"].get<std::string>()).answer);
   // The open board has taken the place of the last round's steps.
   if (then["answer"] == "invent-attack") {
-    EXPECT((card->puzzle && card->puzzle->is_open));
+    EXPECT((card->position.moves && card->spec().puzzle->is_open()));
   } else if (then.contains("step")) {
     EXPECT(card->position.step == then["step"].get<std::size_t>() - 1);
   }
