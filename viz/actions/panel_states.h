@@ -253,12 +253,13 @@ struct Guidance {
   bool request_resumes = false;   // the client's buttons end a pause, as the suggested faults do
   bool suggests_write = false;    // the client's Write is the best next thing to do
   // What a lesson has introduced so far.
-  bool plain = false;            // only the basics
-  bool votes = false;            // the stage shows who has voted for whom
-  bool values = false;           // the stage shows each member's store
-  std::uint64_t asked_acts = 0;  // a bit for each kind of command that it asks the user for
-  bool asked = false;            // a card asks what happens next, so nothing may show it
-  std::string line;              // Card::line
+  bool plain = false;                         // only the basics
+  bool votes = false;                         // the stage shows who has voted for whom
+  bool values = false;                        // the stage shows each member's store
+  std::uint64_t asked_acts = 0;               // a bit for each kind of command that it asks the user for
+  std::optional<std::uint64_t> allowed_acts;  // the same for those that an exercise allows; nullopt: all
+  bool asked = false;                         // a card asks what happens next, so nothing may show it
+  std::string line;                           // Card::line
   enum class Enter : std::uint8_t {
     Nothing,
     Button,

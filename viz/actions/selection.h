@@ -135,10 +135,14 @@ struct Selection {
     link = {};
     inspect();
   }
-  // False if a lesson asks for other kinds of commands only.
+  // False if the open exercise refuses all commands of this kind.
+  bool allows(sim::Command::Kind kind) const {
+    return !guide.allowed_acts || ((*guide.allowed_acts >> static_cast<unsigned>(kind)) & 1U) != 0;
+  }
+  // Also false if a lesson asks for other kinds of commands only.
   bool offers(sim::Command::Kind kind) const {
-    return !guide.plain || guide.asked_acts == 0 ||
-           ((guide.asked_acts >> static_cast<unsigned>(kind)) & 1U) != 0;
+    return allows(kind) && (!guide.plain || guide.asked_acts == 0 ||
+                            ((guide.asked_acts >> static_cast<unsigned>(kind)) & 1U) != 0);
   }
   Subject subject() const {
     if (message != 0) return {{}, {}, message};

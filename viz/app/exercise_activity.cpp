@@ -10,6 +10,21 @@ namespace {
 
 constexpr double kLongestGapS = 0.1;  // a longer gap between two pictures was not spent on the exercise
 
+// A bit for each kind of command that Exercising::refusal() can accept.
+std::uint64_t allowed_acts_of(const classroom::Exercise& exercise) {
+  using Kind = classroom::ExerciseKind;
+  if (exercise.goals.empty() && exercise.kind() != Kind::FindBug && exercise.kind() != Kind::Repair)
+    return 0;
+  std::uint64_t acts = 0;
+  for (const auto& allowance : exercise.allowed)
+    acts |= std::uint64_t{1} << static_cast<unsigned>(allowance.kind);
+  for (unsigned bit = 0; exercise.allowed.empty() && bit < 64; ++bit) {
+    const auto kind = static_cast<sim::Command::Kind>(bit);
+    if (!sim::is_operation(kind) && kind != sim::Command::Kind::Decide) acts |= std::uint64_t{1} << bit;
+  }
+  return acts;
+}
+
 }  // namespace
 
 void ExerciseActivity::begin() {
@@ -17,6 +32,7 @@ void ExerciseActivity::begin() {
   bench().playback().set_speed(kUsualSpeed);
   // The stage must not invite actions where the task is to watch.
   bench().selection().guide.mode = own().goals.empty() ? Guidance::Mode::Task : Guidance::Mode::FreePlay;
+  bench().selection().guide.allowed_acts = allowed_acts_of(own());
   // A prediction only plays its run. The other kinds move in time, and a fault is looked for in all panels.
   using Kind = classroom::ExerciseKind;
   bench().sight().timeline = own().kind() != Kind::Predict;
@@ -32,6 +48,7 @@ void ExerciseActivity::end() {
   bench().sight() = {};
   bench().playback().set_speed(kAutoSpeed);
   bench().selection().guide.mode = Guidance::Mode::FreePlay;
+  bench().selection().guide.allowed_acts.reset();
   if (own().states_answers() || bench().selection().tab == Tab::Logs) bench().selection().close_dock();
 }
 

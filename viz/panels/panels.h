@@ -34,6 +34,8 @@ void draw_speed_menu(const Chrome&, const Selection&, CommandSink&, Ui&, bool ha
 void draw_branch_list(const Frame&, const Selection&, CommandSink&, Ui&);
 // The corner of a pop-up that opens below its button, or above it in the lower half of the window.
 Vec2 beside_button(const Rect& button, Vec2 size);
+// False if the open exercise allows nothing on this page of a server's menu.
+bool allows_menu_page(const Frame& frame, const Selection& selection, MenuPage page, raft::NodeId member);
 void draw_stage_menu(const Frame&, Selection&, CommandSink&, Ui&);
 // Everything that the panel of a tab may use. tabs.h lists the tabs.
 struct DockRoom {

@@ -228,6 +228,11 @@ void lay_out_offers(Stage& stage) {
   }
   bar.subject = at ? view.offers_for : Subject{};
   if (bar.subject == Subject{}) return;
+  stage.offers.erase(std::remove_if(stage.offers.begin(), stage.offers.end(),
+                                    [&](const StageOffer& offer) {
+                                      return offer.command && !stage.selection.allows(offer.command->kind);
+                                    }),
+                     stage.offers.end());
   if (!stage.selection.guide.moves) stage.offers.push_back({"offer.more", "More …", std::nullopt});
   const OfferBar::View now{stage.area, stage.rows, view.zoom, view.pan};
   const bool follows = !is_opening && (bar.view != now || (bar.follows && !(*bar.follows == *at)));

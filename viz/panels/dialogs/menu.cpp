@@ -156,11 +156,11 @@ void add_site_acts(const Frame& frame, raft::NodeId member, std::vector<MenuRow>
 }
 
 // Empty if its subject has disappeared.
-Menu menu_of(const Frame& frame, const Selection& selection) {
+Menu menu_of(const Frame& frame, const Selection& selection, MenuPage page, raft::NodeId server) {
   Menu menu;
-  const MemberView* member = find_member(frame, selection.menu.member);
+  const MemberView* member = find_member(frame, server);
   const std::string who = member == nullptr ? "" : kept(server_name(frame, member->id));
-  switch (selection.menu.page) {
+  switch (page) {
     case MenuPage::Acts:
       menu.title = member == nullptr ? "Cluster" : who;
       if (member != nullptr) {
@@ -172,7 +172,7 @@ Menu menu_of(const Frame& frame, const Selection& selection) {
       break;
     case MenuPage::Ask:
       menu.title = "Request to " + (member == nullptr ? "the leader" : who);
-      add(client_offers(frame, selection.menu.member), menu.rows);
+      add(client_offers(frame, server), menu.rows);
       break;
     case MenuPage::Disk:
       menu.title = "Disk of " + who;
@@ -192,12 +192,12 @@ Menu menu_of(const Frame& frame, const Selection& selection) {
       add(disk_chance_offers(*member), menu.rows);
       break;
     case MenuPage::Record: {
-      const RecordView* record = frame.disk && frame.disk->member == selection.menu.member
+      const RecordView* record = frame.disk && frame.disk->member == server
                                      ? chosen_record(*frame.disk, selection.dock.record)
                                      : nullptr;
       if (record == nullptr) break;
       menu.title = kept(place_of(*record));
-      add(damage_offers(selection.menu.member, *record), menu.rows);
+      add(damage_offers(server, *record), menu.rows);
       break;
     }
     case MenuPage::EveryLink:
@@ -249,6 +249,13 @@ Menu menu_of(const Frame& frame, const Selection& selection) {
       }
       break;
   }
+  if (!selection.guide.allowed_acts || menu.rows.empty()) return menu;
+  std::erase_if(menu.rows, [&](const MenuRow& row) {
+    if (row.page) return !allows_menu_page(frame, selection, *row.page, server);
+    if (!row.batch.empty()) return !selection.allows(row.batch.front().kind);
+    return row.command ? !selection.allows(row.command->kind) : row.name != "tidy";
+  });
+  if (menu.rows.empty()) menu.rows.push_back(heading_row("No action is allowed here"));
   return menu;
 }
 
@@ -289,9 +296,15 @@ MenuChoice draw_row(Ui& ui, Rect area, const MenuRow& row) {
 
 }  // namespace
 
+bool allows_menu_page(const Frame& frame, const Selection& selection, MenuPage page, raft::NodeId member) {
+  if (!selection.guide.allowed_acts) return true;
+  const Menu menu = menu_of(frame, selection, page, member);
+  return !menu.rows.empty() && !menu.rows.front().name.empty();
+}
+
 void draw_stage_menu(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui) {
   if (selection.open_popup != "menu" && !ImGui::IsPopupOpen("menu")) return;
-  const Menu menu = menu_of(frame, selection);
+  const Menu menu = menu_of(frame, selection, selection.menu.page, selection.menu.member);
   float height = 38 + 6;
   for (const MenuRow& row : menu.rows) height += height_of_row(row, ui);
   const bool asked = selection.open_popup == "menu";

@@ -366,8 +366,12 @@ void draw_acts(const Frame& frame, const MemberView& member, Selection& selectio
   draw_row({member.process == Process::Crashed ? Act::Restart : Act::Crash, Act::Isolate, Act::Timeout,
             Act::Propose},
            {}, !selection.guide.leads() && ui.find_region("offer.more") != nullptr);
-  draw_row({member.process == Process::Paused ? Act::Resume : Act::Pause, Act::Transfer},
-           std::span(kPages).first(selection.guide.plain ? 0 : kPages.size()), false);
+  Passing<Page> pages;
+  for (const Page& page : kPages) {
+    if (!selection.guide.plain && allows_menu_page(frame, selection, page.page, member.id))
+      pages.push_back(page);
+  }
+  draw_row({member.process == Process::Paused ? Act::Resume : Act::Pause, Act::Transfer}, pages, false);
   sheet.y += 10;
 }
 

@@ -32,6 +32,7 @@ inline float draw_offer_row(const std::vector<Offer>& offers, const Asked& asked
                             float x, const OfferRow& look) {
   float y = area.y;
   for (const Offer& offer : offers) {
+    if (!asked.selection.allows(offer.command.kind)) continue;
     const float width = std::max(look.least, ui.button_width(offer.label) - look.trim);
     if (x > area.x && x + width > area.right() + look.slack) {
       x = area.x;
