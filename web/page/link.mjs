@@ -23,7 +23,7 @@ import { keepsSessions, recall, remember, sessionIn } from './memory.mjs';
 const hasContent = (fragment) => /^#\w=/.test(fragment);
 const ofView = ['stage', 'tab', 'side', 'server', 'link', 'message', 'request', 'entry', 'with', 'compare', 'answer',
   'rule', 'setting', 'q', 'course', 'disks', 'controls'];
-const ofAssignment = ['set', 'title', 'id', 'count'];
+const ofAssignment = ['set', 'title', 'id', 'count', 'turns'];
 
 export class Link {
   #title = document.title;

@@ -1,6 +1,7 @@
 // Reads which exercises count from the link of a set.
 
 #include <algorithm>
+#include <map>
 
 #include "base/encoding.h"
 #include "base/text.h"
@@ -65,11 +66,13 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
     if (classroom::names_reading(name)) lessons.push_back(std::move(name));
   }
   std::vector<std::string> known;
+  std::map<std::string, std::string> markdown;  // of the teacher's lessons and chapters, by name
   if (given->text().find("#t=") != std::string::npos) {
     const auto tasks = classroom::tasks_in(given->text());
     if (!tasks) return base::Error{file + ": " + tasks.error().message};
     for (const classroom::OwnTask& task : *tasks) {
       (task.is_lesson ? lessons : known).push_back(task.name);
+      if (task.is_lesson) markdown[task.name] = task.text;
       if (task.is_lesson) continue;
       assignment.brought.push_back(classroom::read_exercise(task.name + ".json", task.text).value());
       assignment.brought.back().name = task.name;
@@ -88,7 +91,10 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
   if (!linked.wrong.empty()) return base::Error{file + ": " + linked.wrong};
   assignment.title = linked.set.title;
   assignment.counts_first = linked.set.counts_first;
+  assignment.counts_turns = linked.set.counts_turns;
   for (const std::string& name : linked.set.names) {
+    for (classroom::AssignedRound& turn : classroom::turns_of(name, markdown[name]))
+      assignment.turns.push_back(std::move(turn));
     const auto is_same = [&](const std::string& other) {
       return classroom::present_name(other) == classroom::present_name(name);
     };
@@ -96,9 +102,10 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
         std::none_of(assignment.names.begin(), assignment.names.end(), is_same))
       assignment.names.push_back(name);
   }
-  if (assignment.names.empty())
-    return base::Error{file + ": this assignment has only lessons, which are not graded"};
-  return assignment;
+  if (!assignment.names.empty() || (assignment.counts_turns && !assignment.turns.empty()))
+    return assignment;
+  return base::Error{file + ": this assignment has only lessons, which are not graded" +
+                     (assignment.turns.empty() ? "" : "; its turns earn points only with &turns=points")};
 }
 
 }  // namespace raftarium::gradebook

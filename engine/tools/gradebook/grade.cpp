@@ -1,6 +1,7 @@
 #include "gradebook/grade.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "base/text.h"
 #include "classroom/own_tasks.h"
 #include "gradebook/seating.h"
+#include "gradebook/turns.h"
 
 namespace raftarium::gradebook {
 
@@ -90,6 +92,16 @@ class Grader {
                                     : submission.assignment && submission.assignment->counts_first;
       if (!counts_first && std::exchange(grade.failed_at_first, false) && grade.solved) has_retries_ = true;
       keep(std::move(grade), submitted);
+    }
+    if (set_ == nullptr) return counts_any;
+    Grade blank;
+    blank.student = classroom::normal_id(submission.student);
+    blank.file = file;
+    blank.row = seat.row;
+    blank.refused = seat.refused;
+    for (Grade& turn : turn_judge_.grades_of(submission, set_->turns, blank)) {
+      counts_any = counts_any || set_->counts_turns;
+      keep(std::move(turn), {});
     }
     return counts_any;
   }
@@ -245,13 +257,35 @@ class Grader {
   std::set<std::string> students_;
   std::set<std::string> columns_;
   std::map<Key, Result> results_;
+  TurnJudge turn_judge_;
   bool has_retries_ = false;
 };
 
 using ReadSubmissions = std::vector<std::pair<const HandedIn*, classroom::Submission>>;
 
+// A submission names a teacher's chapter, but only the link has its turns. Such a name becomes unknown.
+Assignment assignment_named(const classroom::TaskSet& set, const std::vector<classroom::Exercise>& more,
+                            GradeBook& book) {
+  // If turns earn no points, the chapters are not named, and only the story's turns can be played again.
+  const bool has_story = !set.counts_turns || set.place(classroom::kStoryTask) > 0;
+  Assignment assignment{set.title, set.names, {}, set.counts_first, set.counts_turns};
+  if (has_story) assignment.turns = classroom::turns_of(classroom::kStoryTask);
+  if (!set.counts_turns) return assignment;
+  std::erase(assignment.names, classroom::kStoryTask);
+  for (const std::string& name : assignment.names) {
+    const auto is_it = [&](const classroom::Exercise& one) {
+      return classroom::own_name(one.name) == name;
+    };
+    if (classroom::find_exercise(name) == nullptr && std::none_of(more.begin(), more.end(), is_it))
+      book.unknown.push_back(name);
+  }
+  return assignment;
+}
+
 // A student can edit the link, so a single submission must not decide for the class.
-std::optional<Assignment> submitted_assignment(const ReadSubmissions& read, GradeBook& book) {
+std::optional<Assignment> submitted_assignment(const ReadSubmissions& read,
+                                               const std::vector<classroom::Exercise>& more,
+                                               GradeBook& book) {
   std::map<std::string, std::size_t> files;  // by link
   const classroom::TaskSet* set = nullptr;
   for (const auto& [file, submission] : read) {
@@ -261,7 +295,7 @@ std::optional<Assignment> submitted_assignment(const ReadSubmissions& read, Grad
   }
   if (set != nullptr && files.size() == 1 && 2 * files.begin()->second > read.size()) {
     book.notes.push_back("Graded by the assignment that the submissions name: " + files.begin()->first);
-    return Assignment{set->title, set->names, {}, set->counts_first};
+    return assignment_named(*set, more, book);
   }
   for (const auto& [link, count] : files)
     book.assignments.push_back(base::text('"', link, "\" (", count, " of ", read.size(), " files)"));
@@ -290,17 +324,20 @@ GradeBook grade(const SubmissionFiles& found, const std::vector<classroom::Exerc
   }
   for (std::size_t i = 0; i < found.unread.size(); ++i) complain(found.unread_files[i], found.unread[i]);
   const std::optional<Assignment> submitted =
-      set == nullptr ? submitted_assignment(read, book) : std::nullopt;
+      set == nullptr ? submitted_assignment(read, more, book) : std::nullopt;
   if (submitted) set = &*submitted;
   Grader grader(more, roster, set);
   for (std::size_t row = 0; roster != nullptr && row < roster->students.size(); ++row) {
     for (const std::string& id : roster->students[row].ids) grader.note(id);
   }
   std::size_t told_otherwise = 0;
+  std::size_t told_otherwise_of_turns = 0;
   for (const auto& [file, submission] : read) {
     grader.note(submission.student);
     if (set != nullptr && submission.assignment && submission.assignment->counts_first != set->counts_first)
       ++told_otherwise;
+    if (set != nullptr && submission.assignment && submission.assignment->counts_turns != set->counts_turns)
+      ++told_otherwise_of_turns;
   }
   for (const auto& [file, submission] : read) {
     const Seat seat = seating.place(*file, submission.student);
@@ -309,6 +346,15 @@ GradeBook grade(const SubmissionFiles& found, const std::vector<classroom::Exerc
                                                : "submitted a file without exercises of this assignment");
   }
   book.grades = grader.grades();
+  std::copy_if(book.grades.begin(), book.grades.end(), std::back_inserter(book.turns),
+               [](const Grade& grade) { return grade.is_turn(); });
+  const bool counts_turns = set != nullptr && set->counts_turns;
+  std::erase_if(book.grades, [&](const Grade& grade) { return grade.is_turn() && !counts_turns; });
+  if (told_otherwise_of_turns > 0)
+    book.notes.push_back(base::text(counts_turns ? "Turns earn points" : "Turns earn no points",
+                                    ", as your link says, but the link of ",
+                                    base::counted(told_otherwise_of_turns, "submission"),
+                                    " said otherwise."));
   book.has_set = set != nullptr;
   if (set != nullptr) book.title = set->title;
   if (set != nullptr && told_otherwise > 0)
@@ -319,13 +365,15 @@ GradeBook grade(const SubmissionFiles& found, const std::vector<classroom::Exerc
     book.notes.emplace_back(
         "Some points were earned after a wrong first answer. If only first answers count, give the assignment's link.");
   std::set<std::string> names;
-  std::set<std::string> unknown;
+  std::set<std::string> unknown(book.unknown.begin(), book.unknown.end());
   for (const Grade& grade : book.grades) {
     names.insert(grade.exercise);
     if (grade.refused == kNoSuchExercise) unknown.insert(grade.exercise);
   }
   book.unknown.assign(unknown.begin(), unknown.end());
   book.exercises = set != nullptr ? set->names : std::vector(names.begin(), names.end());
+  for (std::size_t i = 0; counts_turns && i < set->turns.size(); ++i)
+    book.exercises.push_back(column_of_turn(set->turns[i]));
   return book;
 }
 

@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "base/function_ref.h"
+#include "classroom/assigned_rounds.h"
 #include "classroom/submission.h"
 #include "gradebook/collector.h"
 #include "gradebook/roster.h"
@@ -23,6 +25,8 @@ struct Assignment {
   std::vector<std::string> names;  // of its exercises, as the link spells them; lessons do not count
   std::vector<classroom::Exercise> brought;  // the teacher's own exercises, which the link contains
   bool counts_first = false;                 // see classroom::TaskSet
+  bool counts_turns = false;
+  std::vector<classroom::AssignedRound> turns{};  // of its chapters, whether they count or not
 };
 // `text` contains the link to a set or to one exercise. `more`: as for grade(). Refuses unknown names.
 base::Result<Assignment> read_assignment(const std::string& file, std::string_view text,
@@ -46,12 +50,18 @@ struct Grade {
   // First answers that were wrong, in the words of the exercise's file, so that they are the same for all students.
   std::vector<std::string> mistakes{};
   bool failed_at_first = false;  // and the assignment counts only first answers
+  // Only of a turn, whose `exercise` is "turn:" and the round's name, and whose mistake is a wrong first repair.
+  std::string question{};  // of its round
+  bool was_shown = false;
+
+  bool is_turn() const { return !question.empty(); }
 };
 // "3 actions (2 are enough)"
 std::string acts_told(const Grade& grade);
 
 struct GradeBook {
   std::vector<Grade> grades;              // by student, then by exercise
+  std::vector<Grade> turns;               // in the same order; `grades` has them too if they earn points
   std::vector<std::string> unread;        // files that are not submissions, and why
   std::vector<std::string> unread_files;  // names of those whose student is unknown
   std::vector<std::string> exercises;     // that count: the set's, or all that were handed in
@@ -105,6 +115,9 @@ std::vector<CommonMistake> common_mistakes(const GradeBook& book,
 std::vector<std::string> without_work(const GradeBook& book, const Roster& roster);
 // The remarks of a roster's row as one text, with the reasons of its refusals, or "No submission".
 std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t row);
+
+// "turns: 7 won, 3 with Show me", and the refusals of turns that earn no points. Empty if the student has no turns.
+std::string remarks_on_turns(const GradeBook& book, base::FunctionRef<bool(const Grade&)> is_theirs);
 
 // For people: each student's results, and a summary for the next lecture.
 std::string students_told(const GradeBook& book);

@@ -30,7 +30,55 @@ std::string unread_told(const GradeBook& book) {
   return all.empty() ? kNoSubmission : "no readable work from this student; unreadable files: " + all;
 }
 
+// The turn that the smallest share of its students has won, and the wrong repair that most have chosen first.
+std::string turns_told(const GradeBook& book) {
+  struct Tally {
+    std::string question;
+    std::uint64_t students = 0;
+    std::uint64_t won = 0;
+  };
+  std::map<std::string, Tally> turns;                                    // by column
+  std::map<std::pair<std::string, std::string>, std::uint32_t> repairs;  // by question and option
+  for (const Grade& turn : book.turns) {
+    if (!turn.refused.empty()) continue;
+    Tally& tally = turns[turn.exercise];
+    tally = {turn.question, tally.students + 1, tally.won + (turn.solved ? 1U : 0U)};
+    for (const std::string& option : turn.mistakes) ++repairs[{turn.question, option}];
+  }
+  const auto hardest = std::min_element(turns.begin(), turns.end(), [](const auto& a, const auto& b) {
+    return a.second.won * b.second.students < b.second.won * a.second.students;
+  });
+  const auto wrong = std::max_element(repairs.begin(), repairs.end(),
+                                      [](const auto& a, const auto& b) { return a.second < b.second; });
+  base::TextBuilder out;
+  if (hardest != turns.end() && hardest->second.won < hardest->second.students) {
+    out << "\nHardest turn\n  " << hardest->second.won << " of " << hardest->second.students
+        << " won it without Show me  " << base::printable(hardest->second.question) << '\n';
+  }
+  if (wrong != repairs.end()) {
+    out << "\nMost chosen wrong repair\n  " << base::counted(wrong->second, "student") << "  "
+        << base::printable(wrong->first.first + ": \"" + wrong->first.second) << "\"\n";
+  }
+  return out.take();
+}
+
 }  // namespace
+
+std::string remarks_on_turns(const GradeBook& book, base::FunctionRef<bool(const Grade&)> is_theirs) {
+  std::size_t won = 0;
+  std::size_t shown = 0;
+  std::string refusals;
+  for (const Grade& turn : book.turns) {
+    if (!is_theirs(turn)) continue;
+    won += turn.solved ? 1U : 0U;
+    shown += turn.was_shown ? 1U : 0U;
+    if (!turn.refused.empty() &&
+        std::count(book.exercises.begin(), book.exercises.end(), turn.exercise) == 0)
+      refusals += "; " + turn.exercise + ": " + turn.refused;
+  }
+  if (won + shown == 0 && refusals.empty()) return {};
+  return base::text("turns: ", won, " won, ", shown, " with Show me", refusals);
+}
 
 std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t row) {
   if (!roster.students[row].is_person()) return {};
@@ -44,6 +92,9 @@ std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t 
     if (!grade.refused.empty() && std::count(all.begin(), all.end(), grade.refused) == 0)
       all.push_back(grade.exercise + ": " + grade.refused);
   }
+  if (std::string turns = remarks_on_turns(book, [&](const Grade& turn) { return turn.row == row; });
+      !turns.empty())
+    all.push_back(std::move(turns));
   if (all.empty() && !has_work) {
     return roster.students[row].ids.empty()
                ? "the roster has no id for this student, so work cannot be matched"
@@ -63,8 +114,8 @@ std::string students_told(const GradeBook& book) {
             : grade.refused.empty() ? "  not solved  "
                                     : "  REFUSED     ")
         << base::printable(grade.exercise) << "  ";
-    if (!grade.refused.empty()) {
-      out << base::printable(grade.refused) << '\n';
+    if (!grade.refused.empty() || grade.is_turn()) {
+      out << base::printable(grade.refused.empty() ? grade.says : grade.refused) << '\n';
       continue;
     }
     if (grade.par > 0) out << acts_told(grade) << ", ";
@@ -97,6 +148,7 @@ std::string class_told(const GradeBook& book, const std::vector<classroom::Exerc
           << mistake.refuted_by << '\n';
     }
   }
+  out << turns_told(book);
   if (roster == nullptr) return out.take();
   if (!book.remarks.empty()) out << "\nRemarks\n";
   for (const auto& entry : book.remarks) {
@@ -129,6 +181,15 @@ std::string to_json(const GradeBook& book) {
         remarks != book.remarks.end())
       one["remarks"] = remarks->second;
     root["grades"].push_back(std::move(one));
+  }
+  for (const Grade& turn : book.turns) {
+    Json one = {{"student", turn.student},
+                {"turn", turn.exercise},
+                {"won", turn.solved},
+                {"shown", turn.was_shown}};
+    if (!turn.refused.empty()) one["refused"] = turn.refused;
+    if (!turn.mistakes.empty()) one["wrong_first_repair"] = turn.mistakes.front();
+    root["turns"].push_back(std::move(one));
   }
   return json::dumped(root, 1) + "\n";
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <set>
 
 #include "base/text.h"
 #include "gradebook/ids.h"
@@ -219,16 +220,20 @@ Row result_cells(const GradeBook& book, const IsTheirs& is_theirs) {
 Table table_without_roster(const GradeBook& book) {
   Table table;
   table.header = {"student"};
-  for (const Grade& first : book.grades) {
-    if (!table.rows.empty() && table.rows.back().front() == first.student) continue;
-    const auto is_theirs = [&](const Grade& grade) { return grade.student == first.student; };
+  std::set<std::string> students;
+  for (const Grade& grade : book.grades) students.insert(grade.student);
+  for (const Grade& turn : book.turns) students.insert(turn.student);
+  for (const std::string& student : students) {
+    const auto is_theirs = [&](const Grade& grade) { return grade.student == student; };
     Row& row = table.rows.emplace_back(result_cells(book, is_theirs));
-    row.insert(row.begin(), first.student);
+    row.insert(row.begin(), student);
     std::string& remarks = row.emplace_back();
     for (const Grade& grade : book.grades) {
       if (is_theirs(grade) && !grade.refused.empty())
         remarks += (remarks.empty() ? "" : "; ") + grade.exercise + ": " + grade.refused;
     }
+    if (const std::string turns = remarks_on_turns(book, is_theirs); !turns.empty())
+      remarks += (remarks.empty() ? "" : "; ") + turns;
   }
   return table;
 }
@@ -253,9 +258,10 @@ std::vector<std::string> fill_marks(const GradeBook& book, const Roster& roster,
     replaced += cell.find_first_of("0123456789") != cell.npos && hundredths_in(cell) != mark ? 1 : 0;
     cell = decimal(mark, sign);
   }
-  std::vector<std::string> notes{base::text("The column \"", table.header[column],
-                                            "\" has the grades: ", decimal(maximum, sign), " for solving ",
-                                            count, count == 1 ? " exercise." : " exercises.")};
+  const bool has_turns = !book.exercises.empty() && book.exercises.back().starts_with("turn:");
+  std::vector<std::string> notes{
+      base::text("The column \"", table.header[column], "\" has the grades: ", decimal(maximum, sign),
+                 " for solving ", count, has_turns ? " task" : " exercise", count == 1 ? "." : "s.")};
   if (!book.has_set)
     notes.emplace_back("No assignment was given, so every exercise that any student submitted counts.");
   if (replaced > 0)

@@ -26,12 +26,12 @@ raftarium_module(
     exercise_own.cpp exercise_read.cpp submission.cpp judge.cpp lesson_check.cpp library.cpp own_tasks.cpp questions.cpp
     questions_clients.cpp questions_elections.cpp questions_logs.cpp task_set.cpp trial.cpp fairness.cpp former.cpp
     generated_case.cpp repair.cpp director.cpp game.cpp level.cpp level_episodes.cpp shortcuts.cpp turn.cpp
-    turn_prompts.cpp turn_rules.cpp reading.cpp retries.cpp mistakes.cpp safeguards.cpp
+    turn_prompts.cpp turn_rules.cpp reading.cpp retries.cpp mistakes.cpp safeguards.cpp assigned_rounds.cpp
   HEADERS
     board.h outlook.h puzzle.h puzzle_words.h answer_position.h played_answer.h event_budget.h
     exercise.h fairness.h former.h generated_case.h submission.h lesson_check.h library.h own_tasks.h questions.h
     repair.h task_set.h trial.h game.h level.h shortcuts.h turn.h content.h content_runs.h mistakes.h
-    answers.h answer_check.h answer_moves.h answer_run.h course.h handbook.h reading.h
+    answers.h answer_check.h answer_moves.h answer_run.h course.h handbook.h reading.h assigned_rounds.h
   DEPENDS tables lab sim member raft kv base exercises former_exercises former_lessons former_scenarios scenarios
     chapters lessons
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])

@@ -57,9 +57,16 @@ Json json_of(const Submission& submission) {
     if (submitted.work.recording) one["recording"] = lab::json_of(*submitted.work.recording);
     root["exercises"].push_back(std::move(one));
   }
-  if (const auto& set = submission.assignment)
+  for (const SubmittedTurn& turn : submission.turns) {
+    Json one = {{"round", turn.round}, {"moves", lab::to_link(turn.moves)}, {"shown", turn.was_shown}};
+    if (!turn.first_repair.empty()) one["first_repair"] = turn.first_repair;
+    root["turns"].push_back(std::move(one));
+  }
+  if (const auto& set = submission.assignment) {
     root["assignment"] = {
         {"title", set->title}, {"exercises", set->names}, {"counts_first", set->counts_first}};
+    if (set->counts_turns) root["assignment"]["counts_turns"] = true;
+  }
   root["seal"] = seal_of(root);
   return root;
 }
@@ -101,12 +108,29 @@ void read_submitted_work(FieldReader& fields, const Json& value, const std::stri
   submission.exercises.push_back(std::move(one));
 }
 
+SubmittedTurn read_submitted_turn(FieldReader& fields, const Json& value, const std::string& path) {
+  SubmittedTurn turn;
+  if (!fields.is_object(value, path, {"round", "moves", "shown", "first_repair"})) return turn;
+  turn.round = fields.text(value, path, "round", 2 * kMaxId, true);
+  const std::string text = fields.text(value, path, "moves", kMaxId, false);
+  if (auto moves = lab::moves_in_link(text)) {
+    turn.moves = std::move(*moves);
+  } else {
+    fields.complain(FieldReader::join(path, "moves"),
+                    R"(expected moves such as "crash.S1-timeout.S2", got )" + json::kind_of(text));
+  }
+  turn.was_shown = fields.truth(value, path, "shown").value_or(false);
+  turn.first_repair = fields.text(value, path, "first_repair", 2000, false);
+  return turn;
+}
+
 TaskSet read_submitted_assignment(FieldReader& fields, const Json& value) {
   const std::string path = "assignment";
   TaskSet set;
-  if (!fields.is_object(value, path, {"title", "exercises", "counts_first"})) return set;
+  if (!fields.is_object(value, path, {"title", "exercises", "counts_first", "counts_turns"})) return set;
   set.title = fields.text(value, path, "title", TaskSet::kMaxTitle, false);
   set.counts_first = fields.truth(value, path, "counts_first").value_or(false);
+  set.counts_turns = fields.truth(value, path, "counts_turns").value_or(false);
   if (const Json* names = fields.array(value, path, "exercises", TaskSet::kMaxTasks)) {
     for (const Json& name : *names) {
       if (name.is_string() && set.place(name.get<std::string>()) == 0) {
@@ -126,7 +150,7 @@ base::Result<Submission> read_json(const std::string& file, std::string_view byt
   const Json& root = text->root();
   if (!root.is_object() || !root.contains("hand_in"))
     return text->error("", "expected \"hand_in\": 1, the version of the format; is this a submission?");
-  if (!fields.is_object(root, "", {"hand_in", "student", "exercises", "assignment", "seal"}))
+  if (!fields.is_object(root, "", {"hand_in", "student", "exercises", "turns", "assignment", "seal"}))
     return fields.error();
   if (!fields.integer(root, "", "hand_in", 1, kSubmissionVersion)) return fields.error();
   Submission submission;
@@ -134,6 +158,10 @@ base::Result<Submission> read_json(const std::string& file, std::string_view byt
   if (const Json* exercises = fields.array(root, "", "exercises", kMaxSubmittedExercises)) {
     for (std::size_t i = 0; i < exercises->size(); ++i)
       read_submitted_work(fields, (*exercises)[i], FieldReader::item("exercises", i), submission);
+  }
+  if (const Json* turns = fields.array(root, "", "turns", kMaxSubmittedTurns)) {
+    for (std::size_t i = 0; i < turns->size(); ++i)
+      submission.turns.push_back(read_submitted_turn(fields, (*turns)[i], FieldReader::item("turns", i)));
   }
   if (root.contains("assignment"))
     submission.assignment = read_submitted_assignment(fields, root["assignment"]);
@@ -161,6 +189,10 @@ base::Result<Submission> read_links(const std::string& file, std::string_view te
     if (all.exercises.size() > kMaxSubmittedExercises)
       return base::Error{file + ": expected links to at most " + std::to_string(kMaxSubmittedExercises) +
                          " exercises"};
+    std::move(one->turns.begin(), one->turns.end(), std::back_inserter(all.turns));
+    if (all.turns.size() > kMaxSubmittedTurns)
+      return base::Error{file + ": expected links to at most " + std::to_string(kMaxSubmittedTurns) +
+                         " turns"};
   }
   return all;
 }

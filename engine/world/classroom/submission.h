@@ -1,7 +1,7 @@
 #pragma once
 // Submission: a student's submission, as a small file or a link. It contains the student's id and, for each exercise,
-// the answer and the recording of the branch that reached the goal. The grader replays the recordings, so nothing has
-// to be taken on trust.
+// the answer and the recording of the branch that reached the goal. For each turn of a round, it has the moves. The
+// grader replays both, so no solution has to be taken on trust.
 
 #include <cstdint>
 #include <optional>
@@ -12,11 +12,13 @@
 #include "base/result.h"
 #include "classroom/exercise.h"
 #include "classroom/task_set.h"
+#include "lab/scenario/moves.h"
 
 namespace raftarium::classroom {
 
 inline constexpr int kSubmissionVersion = 1;
 inline constexpr std::size_t kMaxSubmittedExercises = 100;
+inline constexpr std::size_t kMaxSubmittedTurns = 2000;  // a link with the most chapters of the most rounds
 
 struct SubmittedWork {
   std::string exercise;        // its name
@@ -35,11 +37,25 @@ const std::string& first_answer_of(const SubmittedWork& submitted);
 // True if the student's variant has a fixed question, and the first answer to it was wrong or is lost.
 bool fails_at_first(const Exercise& own, const SubmittedWork& submitted);
 
+struct SubmittedTurn {
+  std::string round;   // AssignedRound::name
+  lab::Moves moves{};  // that won; empty if the student has only chosen a repair
+  // As noted by the page. These cannot be verified.
+  bool was_shown = false;      // Show me was pressed before the student had won
+  std::string first_repair{};  // the words of the option that was chosen first; may be empty
+
+  bool is_own_attack() const { return !moves.empty() && !was_shown; }
+};
+
 struct Submission {
   std::string student;  // the id for which the exercises were made
   std::vector<SubmittedWork> exercises;
   // The assignment that was open, without its lessons and its id. Files of earlier releases have none.
+  // Chapters are named only if their turns earn points.
   std::optional<TaskSet> assignment{};
+  std::vector<SubmittedTurn> turns{};
+
+  bool has_work() const { return !exercises.empty() || !turns.empty(); }
 };
 
 // As a file, with a checksum that reveals accidental or careless changes. The checksum has no secret, so it proves

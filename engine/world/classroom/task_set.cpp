@@ -31,6 +31,7 @@ std::string to_link(const TaskSet& set) {
     link += (i == 0 ? "" : "+") + base::query_encoded(set.names[i]);
   if (!set.title.empty()) link += "&title=" + base::query_encoded(set.title);
   if (set.counts_first) link += "&count=first";
+  if (set.counts_turns) link += "&turns=points";
   return set.id.empty() ? link : link + "&id=" + base::query_encoded(set.id);
 }
 
@@ -60,6 +61,10 @@ LinkedTasks read_task_set(std::string_view text, const std::vector<std::string>&
   read.set.counts_first = count == "first";
   if (count != "any" && count != "first")
     read.wrong = "In this link, expected count=first or count=any, got \"" + shortened(count) + "\".";
+  const std::string turns = base::query_value(text, "turns").value_or("practice");
+  read.set.counts_turns = turns == "points";
+  if (turns != "practice" && turns != "points")
+    read.wrong = "In this link, expected turns=points or turns=practice, got \"" + shortened(turns) + "\".";
   for (std::string name : names_in_set(text)) {
     if (std::find(known.begin(), known.end(), name) == known.end()) name = present_name(name);
     if (name.empty() || read.set.place(name) > 0) continue;

@@ -18,6 +18,7 @@ struct TaskSet {
   std::vector<std::string> names;  // all different
   std::string id{};  // the id that students are asked for: "your Canvas login, like soneill"; may be empty
   bool counts_first = false;  // a fixed question earns its point only if the first answer is right
+  bool counts_turns = false;  // each turn of a round earns a point, if it is won before Show me is pressed
 
   // Position of a task, from 1. Returns 0 if it is not in the set.
   std::size_t place(std::string_view name) const {

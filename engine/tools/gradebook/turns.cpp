@@ -1,0 +1,64 @@
+#include "gradebook/turns.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "classroom/puzzle.h"
+#include "lab/timeline/run.h"
+
+namespace raftarium::gradebook {
+
+TurnJudge::Replay TurnJudge::replay(const lab::Answer& round, const lab::Moves& moves) {
+  const auto attack = classroom::play_attack(round, moves);
+  // The moves before an impossible one may have taken all the events that an attack can have.
+  if (!attack) return {attack.error().message, lab::kMaxAnswerWorldSteps};
+  if (attack->is_too_long) return {attack->failure, lab::kMaxAnswerWorldSteps};
+  // An attack knows only the events of its setup.
+  lab::Run run(std::make_shared<const lab::Scenario>(attack->run.scenario));
+  run.stop_telling();
+  run.run_until(attack->run.ends.back().time_us, {});
+  return {attack->wins ? ""
+                       : "expected moves that reach the goal, got " +
+                             lab::labels_of(moves, attack->run.scenario.cluster.names),
+          run.world().steps()};
+}
+
+std::vector<Grade> TurnJudge::grades_of(const classroom::Submission& submission,
+                                        const std::vector<classroom::AssignedRound>& assigned,
+                                        const Grade& blank) {
+  std::vector<Grade> grades;
+  classroom::EventBudget budget;
+  for (const classroom::SubmittedTurn& turn : submission.turns) {
+    const auto round =
+        std::find_if(assigned.begin(), assigned.end(),
+                     [&](const classroom::AssignedRound& one) { return one.name == turn.round; });
+    if (round == assigned.end()) continue;
+    Grade& grade = grades.emplace_back(blank);
+    grade.exercise = column_of_turn(*round);
+    grade.question = round->answer->question;
+    if (grade.refused.empty() && budget.is_spent())
+      grade.refused = "the turns of this file: " + budget.refusal();
+    if (grade.refused.empty() && !turn.moves.empty()) {
+      const auto [known, is_new] = replays_.try_emplace(turn.round + ' ' + lab::to_link(turn.moves));
+      if (is_new) known->second = replay(*round->answer, turn.moves);
+      budget.spend(known->second.events);
+      grade.refused = known->second.refused;
+    }
+    if (!grade.refused.empty()) continue;
+    grade.solved = turn.is_own_attack();
+    grade.was_shown = turn.was_shown;
+    grade.says = grade.solved      ? "Won without Show me."
+                 : grade.was_shown ? "Show me was pressed first."
+                                   : "No attack was submitted.";
+    const lab::AnswerRunSpec& run = *round->answer->run;
+    const auto is_wrong_choice = [&](const lab::AnswerVariant& option) {
+      return option.name == turn.first_repair && !option.verdict.empty() &&
+             option.name != run.right_option()->name;
+    };
+    if (std::any_of(run.variants.begin(), run.variants.end(), is_wrong_choice))
+      grade.mistakes.push_back(turn.first_repair);
+  }
+  return grades;
+}
+
+}  // namespace raftarium::gradebook
