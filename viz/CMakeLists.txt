@@ -70,7 +70,8 @@ raftarium_module(
     app/imported_tasks.cpp app/known_bugs.cpp app/laboratory_panels.cpp app/lesson_activity.cpp app/level_activity.cpp
     app/notices.cpp app/opener.cpp app/question_activity.cpp app/rule_runner.cpp app/scenario_editor.cpp
     app/search_activity.cpp app/session_manager.cpp app/session_store.cpp app/settings_editor.cpp app/sharing.cpp
-    app/step_player.cpp app/student_work.cpp app/submission_activity.cpp app/submission_desk.cpp app/task_runner.cpp
+    app/step_player.cpp app/student_work.cpp app/student_rounds.cpp app/submission_activity.cpp
+    app/submission_desk.cpp app/task_runner.cpp
     app/turn_card.cpp app/verdict_seeker.cpp app/view_json.cpp app/view_manager.cpp app/welcome_activity.cpp
     app/workbench.cpp
     figure/figure.cpp figure/figure_step.cpp figure/parts.cpp

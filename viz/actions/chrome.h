@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -118,6 +119,15 @@ struct Card {
   bool can_dare = false;  // there is a puzzle to share without its solution
 };
 
+// How far the student is in a task with rounds.
+struct RoundProgress {
+  std::size_t rounds = 0;
+  std::size_t done = 0;
+  std::size_t turns = 0;
+  std::size_t own_attacks = 0;  // turns that were won without Show me
+  bool has_work = false;        // in a turn, which can be submitted
+};
+
 struct Chrome {
   bool playing = false;
   int speed = 0;
@@ -159,12 +169,20 @@ struct Chrome {
   std::vector<std::string> late;      // of those that can earn nothing, because the first answer counts
   std::vector<std::string> followed;  // finished lessons and answers, by CourseItem::key()
   std::optional<TaskSet> set;         // a teacher's set, while its link is open
+  std::map<std::string, RoundProgress> rounds;  // by task; only of those with rounds
 
   bool can_show(View wanted) const { return closed_views.at(static_cast<std::size_t>(wanted)) == nullptr; }
   bool shows_exercise() const { return card && card->shape == Card::Shape::Task; }  // other than a game
   bool shows_game() const { return card && card->shape == Card::Shape::Game; }
   bool is_late(const std::string& task) const {
     return std::find(late.begin(), late.end(), task) != late.end();
+  }
+  // Whether the assignment has an exercise, or a turn that earns a point.
+  bool has_points(const TaskSet& tasks) const {
+    return std::any_of(scenarios.begin(), scenarios.end(), [&](const ScenarioInfo& info) {
+      return (info.kind == ScenarioInfo::Kind::Exercise || (info.has_turns && tasks.counts_turns)) &&
+             tasks.place(info.name) > 0;
+    });
   }
   bool is_done(const std::string& task) const {
     return std::find(done.begin(), done.end(), task) != done.end() ||

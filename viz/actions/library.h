@@ -39,6 +39,7 @@ struct ScenarioInfo {
   Miniature picture{};
   bool is_in_course = false;  // a built-in lesson
   bool is_chapter = false;    // an imported lesson that is one
+  bool has_turns = false;     // a chapter whose turns can earn points
 };
 
 // Returns nullopt for items that are not in the gallery.

@@ -73,6 +73,8 @@ void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves,
     work_.note_followed(off != nullptr ? classroom::key_of_broken_rule(*off)
                                        : classroom::key_of_own_attack(*card_.answer));
   }
+  if (attack.wins && !is_open_board())
+    work_.note_attack(card_, attack.moves, position.solver == Solver::ShowMe);
   played_ = std::move(*played);
   open_run();
   approach(Arrival::AtOnce);
@@ -187,6 +189,7 @@ void AnswerActivity::choose_option(std::size_t number) {
     to.first = variant;
     return go(std::move(to), Arrival::AtOnce);
   }
+  if (position().tried.empty()) work_.note_repair(card_, spec().variants[variant].name);
   // A reader who returns to a round knows its answer.
   const auto is_mistake = [&](std::size_t tried) { return !spec().variants[tried].is_partly_right; };
   if (!spec().variants[variant].adds.empty() &&
@@ -199,6 +202,7 @@ void AnswerActivity::choose_option(std::size_t number) {
 void AnswerActivity::arrive_in_round() {
   constexpr double kGlanceS = 0.6;
   constexpr double kLettersPerS = 30;
+  if (card_.is_solved) work_.note_solved(card_);
   if (scene_of(*played_, false) == RoundScene::Question && stop().variant != spec().usual)
     played_->position.tried.insert(stop().variant);
   const std::vector<classroom::PlayedAnswer::Option> options = played_->options();

@@ -37,6 +37,7 @@ void Catalog::add_readings() {
     chrome_.scenarios.push_back({ScenarioInfo::Kind::Lesson, std::move(reading.name),
                                  std::move(reading.title), reading.description, "Reading",
                                  short_description(reading.description)});
+    chrome_.scenarios.back().has_turns = chrome_.scenarios.back().name == classroom::kStoryTask;
   }
 }
 

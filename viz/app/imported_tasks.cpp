@@ -63,6 +63,9 @@ std::vector<ScenarioInfo> ImportedTasks::offers() const {
       const lab::Chapter chapter = lab::parse_chapter(task.name + ".md", task.text).value();
       info.kind = ScenarioInfo::Kind::Lesson;
       info.is_chapter = true;
+      info.has_turns = std::any_of(
+          chapter.answers.begin(), chapter.answers.end(),
+          [](const lab::Answer& one) { return one.run && one.run->puzzle && one.run->has_choice; });
       info.title = chapter.title;
       info.description = lab::plain_text(chapter.introduction);
     } else if (task.is_lesson) {

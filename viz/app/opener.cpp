@@ -40,7 +40,7 @@ std::string without_tasks(const LinkParts& parts) {
   for (std::size_t at = 0, end = 0; at < parts.query.size(); at = end + 1) {
     end = std::min(parts.query.find('&', at), parts.query.size());
     const LinkParts one{parts.query.substr(at, end - at), {}};
-    if (!has_any_part(one, {"set", "title", "id", "count"}))
+    if (!has_any_part(one, {"set", "title", "id", "count", "turns"}))
       link += (link.size() > 1 ? "&" : "") + one.query;
   }
   return classroom::brings_tasks(parts.fragment) ? link : link + parts.fragment;
@@ -419,6 +419,7 @@ base::Status Opener::open_task_set(const std::string& link) {
   classroom::LinkedTasks read = classroom::read_task_set(link, known);
   if (read.set.names.empty()) return base::Error{std::move(read.wrong)};
   chrome_.set = std::move(read.set);
+  work_.catch_up();  // for the rounds of its story
   work_.note_late();
   bench_.selection().gallery.whole = false;
   bench_.selection().gallery.making.on = false;

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/hash.h"
-#include "base/text.h"
 #include "embedded/lessons.h"
 
 namespace raftarium::viz {
@@ -34,13 +32,6 @@ std::vector<std::string> names_in(const std::string& text) {
 
 bool has_name(const std::vector<std::string>& names, const std::string& name) {
   return std::find(names.begin(), names.end(), name) != names.end();
-}
-
-// Teachers' files of the same name are told apart by their text.
-std::string progress_key(const classroom::OwnTask& task) {
-  base::Hasher hasher;
-  hasher.add(task.text);
-  return base::text(task.name, '#', hasher.digest());
 }
 
 bool is_built_in_lesson(const std::string& name) {
@@ -124,6 +115,7 @@ void StudentWork::recall_reading() {
   read_ = std::move(all);
   if (read_ != before) keep_names(read_by(student()), read_);
   if (adopts && names_in(stored(read_by(student()))) == read_) keep_names(kLessons, {});
+  recall_rounds();
 }
 
 void StudentWork::set_student(const std::string& id) {
@@ -138,6 +130,10 @@ void StudentWork::set_student(const std::string& id) {
     });
     if (!brought.empty()) keep_work();  // the next student at this computer must not get it too
   }
+  // Turns are the same for all students, so they go along too.
+  std::vector<classroom::SubmittedTurn> turns = std::exchange(turns_, {});
+  if (!work_.student.empty()) turns.clear();
+  if (!turns.empty()) store_turns("");
   practice_.clear();
   if (!work_.student.empty()) read_.clear();
   work_.student = classroom::normal_id(id);
@@ -148,6 +144,10 @@ void StudentWork::set_student(const std::string& id) {
   chrome_.late.clear();
   catch_up();
   for (auto& [work, solved] : brought) add(std::move(work), solved);
+  for (classroom::SubmittedTurn& turn : turns) {
+    const classroom::SubmittedTurn* stored = find_turn(turn.round);
+    if (stored == nullptr || stored->moves.empty()) store_turn(std::move(turn));
+  }
 }
 
 std::optional<classroom::Exercise> StudentWork::exercise_of(const classroom::SubmittedWork& work) const {
@@ -226,7 +226,8 @@ void StudentWork::keep_work() const {
 
 void StudentWork::note_followed(const std::string& lesson) {
   catch_up();
-  if (chrome_.is_done(lesson)) return;
+  // A task with rounds is done when they are, and not at its last page.
+  if (chrome_.is_done(lesson) || chrome_.rounds.count(lesson) > 0) return;
   const classroom::OwnTask* own = imported_.find(lesson);
   read_.push_back(own != nullptr ? progress_key(*own) : lesson);
   recall_reading();
@@ -247,8 +248,18 @@ classroom::Submission StudentWork::to_submission() const {
     work.assignment->id.clear();
     std::erase_if(work.assignment->names, [&](const std::string& name) {
       const classroom::OwnTask* own = imported_.find(name);
+      const auto progress = chrome_.rounds.find(name);
+      if (progress != chrome_.rounds.end())
+        return progress->second.turns == 0 || !chrome_.set->counts_turns;
       return own != nullptr ? own->is_lesson : classroom::find_exercise(name) == nullptr;
     });
+    if (work.assignment->names.empty()) return work;  // nothing is graded
+    for (const std::string& task : chrome_.set->names) {
+      for (const StoredRound& one : rounds_of(task)) {
+        if (const classroom::SubmittedTurn* turn = find_turn(one.key))
+          work.turns.emplace_back(*turn).round = one.round.name;
+      }
+    }
   }
   return work;
 }

@@ -7,12 +7,15 @@
 #include <string>
 #include <vector>
 
+#include "classroom/assigned_rounds.h"
 #include "classroom/submission.h"
 #include "viz/actions/chrome.h"
 #include "viz/app/host.h"
 #include "viz/app/imported_tasks.h"
 
 namespace raftarium::viz {
+
+struct AnswerCard;
 
 class StudentWork {
  public:
@@ -43,6 +46,14 @@ class StudentWork {
   void add(classroom::SubmittedWork fresh, bool solved);
   void note_followed(const std::string& lesson);  // the user has reached its end
   void set_follows_path(bool follows);            // until the tab or the window is closed
+
+  // The student's work in the round of `card`. An attack that the student has found stays theirs after a later Show me.
+  void note_attack(const AnswerCard& card, const lab::Moves& winning, bool was_shown);
+  void note_repair(const AnswerCard& card, const std::string& option);  // only the first one is stored
+  void note_solved(const AnswerCard& card);
+  // The id of the answer after those rounds of the task that are done without a gap. Empty: begin at the start.
+  std::string answer_to_continue(const std::string& task);
+
   // Everything that was done; if a teacher's set is open, only what belongs to it.
   classroom::Submission to_submission() const;
 
@@ -53,6 +64,22 @@ class StudentWork {
   // Merges read_ with what is stored, and brings Chrome::followed up to date.
   void recall_reading();
   void keep_work() const;
+
+  // In student_rounds.cpp.
+  struct StoredRound {
+    classroom::AssignedRound round;
+    std::string key;  // in read_ and in turns_
+  };
+  static std::string progress_key(const classroom::OwnTask& task);
+  const std::vector<StoredRound>& rounds_of(const std::string& task) const;
+  std::string key_of(const AnswerCard& card) const;  // empty if its chapter is no longer imported
+  bool has_read(const std::string& key) const;
+  const classroom::SubmittedTurn* find_turn(const std::string& key) const;
+  classroom::SubmittedTurn turn_of(const AnswerCard& card);  // as stored, or a new one
+  void store_turn(classroom::SubmittedTurn turn);
+  void store_turns(const std::string& student) const;
+  // Reads turns_, and brings Chrome::rounds and the ticks of those tasks up to date.
+  void recall_rounds();
   // Returns nullopt unless the work is of today's exercise.
   std::optional<classroom::Exercise> exercise_of(const classroom::SubmittedWork& work) const;
   void keep_names(const std::string& place, const std::vector<std::string>& names) const;
@@ -64,6 +91,9 @@ class StudentWork {
   std::map<std::string, classroom::Work>
       practice_;                   // the last round of each solved exercise, which is not stored
   std::vector<std::string> read_;  // the student's finished lessons and answers, as they are stored
+  std::vector<classroom::SubmittedTurn> turns_;  // of all tasks, the oldest first
+  mutable std::map<std::string, std::vector<StoredRound>>
+      rounds_;  // cache for rounds_of(), by progress_key()
   bool recalled_ = false;
   bool for_nobody_ = false;
 };

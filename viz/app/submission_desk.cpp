@@ -48,7 +48,7 @@ void SubmissionDesk::switch_student() {
 void SubmissionDesk::hand_in(bool as_link) {
   work_.catch_up();
   const classroom::Submission work = work_.to_submission();
-  if (work.exercises.empty()) return bench_.say(text::kNothingToHandIn, true);
+  if (!work.has_work()) return bench_.say(text::kNothingToHandIn, true);
   if (work.student.empty()) return bench_.say(text::kSayWhoFirst, true);
   if (as_link) {
     const auto link = classroom::to_link(work);
@@ -63,7 +63,7 @@ void SubmissionDesk::hand_in(bool as_link) {
 
 void SubmissionDesk::save_work() {
   work_.catch_up();
-  if (work_.to_submission().exercises.empty()) return bench_.steer(cmd::Export{"session"});
+  if (!work_.to_submission().has_work()) return bench_.steer(cmd::Export{"session"});
   bench_.open_popup("hand_in");
 }
 

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "base/encoding.h"
 #include "classroom/former.h"
 #include "embedded/lessons.h"
 #include "viz/app/assigned_scenario_activity.h"
@@ -73,7 +74,10 @@ base::Status TaskRunner::open_chapter_file(const std::string& file, const std::s
 }
 
 base::Status TaskRunner::open_lesson(const std::string& name, int version) {
-  if (is_reading(name)) return open_reading(name);
+  if (is_reading(name)) {
+    const std::string id = work_.answer_to_continue(name);
+    return open_reading(name, {id.empty() ? "" : "answer=" + base::query_encoded(id), {}});
+  }
   if (const classroom::OwnTask* own = catalog_.imported().find(name); own != nullptr && own->is_lesson) {
     begin_lesson(lab::parse_lesson(name + ".md", own->text).value());
     return {};
@@ -247,14 +251,15 @@ bool TaskRunner::open_next_task(const std::string& after) {
     bench_.steer(opening(*info));
     return true;
   }
-  const bool hands_in = !work_.to_submission().exercises.empty();
+  const bool hands_in = work_.to_submission().has_work();
   bench_.open_popup(hands_in ? "hand_in" : "gallery");
   return false;
 }
 
 base::Status TaskRunner::review(classroom::Submission submission) {
   if (submission.exercises.empty())
-    return base::Error{"the submission of " + submission.student + " has no exercises"};
+    return base::Error{"the submission of " + submission.student + " has no exercises" +
+                       (submission.turns.empty() ? "" : ", only turns; grading plays those again")};
   sessions_.keep();
   sessions_.set_place({});
   SubmissionActivity::Exercises exercises;

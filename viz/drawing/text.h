@@ -392,6 +392,10 @@ inline constexpr const char* kMakingSet = "Click lessons and exercises in the or
 inline constexpr const char* kAssignment = "Assignment";
 inline constexpr const char* kAboutAssignment =
     "Each task runs on a simulated Raft cluster. When you have finished, submit your work as a file or a link.";
+inline constexpr const char* kAboutTurns =
+    "Each turn earns a point if you win it before you press Show me. At the end, submit your work.";
+inline constexpr const char* kTurnsTip =
+    "Click to change: turns are practice, or each one earns a point if it is won without Show me.";
 inline constexpr const char* kAboutReading =
     "Each lesson runs on a simulated Raft cluster. There is nothing to submit.";
 inline constexpr const char* kWholeGallery = "Shows all lessons, scenarios and exercises.";

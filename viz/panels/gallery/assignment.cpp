@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "viz/drawing/text.h"
 #include "viz/panels/gallery/gallery_parts.h"
 
@@ -23,7 +24,30 @@ Tasks tasks_of(const Chrome& chrome) {
   return tasks;
 }
 
-bool is_exercise(const ScenarioInfo* info) { return info->kind == ScenarioInfo::Kind::Exercise; }
+// The line of a task with rounds begins with the student's progress.
+ScenarioInfo with_progress(ScenarioInfo info, const Chrome& chrome) {
+  const auto found = chrome.rounds.find(info.name);
+  if (found == chrome.rounds.end()) return info;
+  const RoundProgress& progress = found->second;
+  const std::string points = chrome.set->counts_turns && progress.turns > 0
+                                 ? base::text(", ", progress.own_attacks, " of ", progress.turns, " points")
+                                 : "";
+  info.line = base::text(progress.done, " of ", progress.rounds, " rounds done", points, ". ", info.line);
+  return info;
+}
+
+// Names the student, so that the next one at this computer does not work under that ID.
+void draw_assignment_student(const Chrome& chrome, CommandSink& commands, Ui& ui, Rect row) {
+  const bool is_known = !chrome.student.empty();
+  const char* label = is_known ? text::kSomebodyElse : text::kEnterId;
+  if (ui.button(row.cut_right(ui.button_width(label)),
+                {"gallery.student", label, "", "", Icon::None, Button::Style::Ghost}))
+    commands.steer(cmd::SwitchStudent{});
+  const Pen pen = ui.semibold(type::kSmall, is_known ? ui.theme().accent : ui.theme().muted);
+  draw_text(ui.list(), pen, {row.x, row.center().y},
+            fitted(pen, is_known ? std::string_view(chrome.student) : "No student ID", row.w));
+  ui.region("gallery.whose", row);
+}
 
 // Five servers under a leader.
 void draw_emblem(Ui& ui, const Rect& area) {
@@ -58,7 +82,9 @@ void draw_assignment_head(const Tasks& tasks, const Chrome& chrome, Ui& ui, Rect
   const bool is_roomy = rest.h > 520;
   Rect head = rest.cut_top(!is_roomy ? 44.0F : ui.narrow() ? 124.0F : 156.0F);
   if (is_roomy && !ui.narrow()) draw_emblem(ui, head.cut_right(head.h).inset(6, 6));
-  const bool has_exercises = std::any_of(tasks.begin(), tasks.end(), is_exercise);
+  const bool counts_turns =
+      chrome.set->counts_turns &&
+      std::any_of(tasks.begin(), tasks.end(), [](const ScenarioInfo* info) { return info->has_turns; });
   if (is_roomy) draw_brand(ui, {head.x, head.cut_top(ui.narrow() ? 36 : 48).center().y}, Align::Left);
   const Pen title = ui.semibold(ui.narrow() ? type::kTitle : 28, theme.text);
   const std::string_view name = chrome.set->title.empty() ? text::kAssignment : chrome.set->title.c_str();
@@ -66,7 +92,10 @@ void draw_assignment_head(const Tasks& tasks, const Chrome& chrome, Ui& ui, Rect
             fitted(title, name, head.w));
   if (is_roomy) {
     draw_wrapped(ui.list(), ui.regular(ui.narrow() ? type::kBody : type::kLarge, theme.muted), head.min(),
-                 head.w - 12, has_exercises ? text::kAboutAssignment : text::kAboutReading);
+                 head.w - 12,
+                 counts_turns                     ? text::kAboutTurns
+                 : chrome.has_points(*chrome.set) ? text::kAboutAssignment
+                                                  : text::kAboutReading);
   }
   draw_task_progress(tasks, chrome, ui, rest.cut_top(32));
 }
@@ -80,11 +109,14 @@ bool draw_assignment_buttons(const Tasks& tasks, const ScenarioInfo* next, const
     row.cut_left(8);
     return ui.button(at, {name, label, tip, "", Icon::None, style});
   };
-  const auto is_done = [&](const ScenarioInfo* info) { return chrome.is_done(info->name); };
-  const bool has_begun = std::any_of(tasks.begin(), tasks.end(), is_done);
+  const auto is_begun = [&](const ScenarioInfo* info) {
+    const auto progress = chrome.rounds.find(info->name);
+    return chrome.is_done(info->name) || (progress != chrome.rounds.end() && progress->second.done > 0);
+  };
+  const bool has_begun = std::any_of(tasks.begin(), tasks.end(), is_begun);
   const bool starts =
       next != nullptr && press("gallery.start", has_begun ? text::kContinue : "Start", "", Style::Primary);
-  if (std::any_of(tasks.begin(), tasks.end(), is_exercise) &&
+  if (chrome.has_points(*chrome.set) &&
       press("gallery.hand_in", text::kSubmit, "", next == nullptr ? Style::Primary : Style::Plain))
     selection.wanted_popup = "hand_in";
   if (ui.button(row.cut_right(ui.button_width("Browse all")),
@@ -95,7 +127,8 @@ bool draw_assignment_buttons(const Tasks& tasks, const ScenarioInfo* next, const
 
 }  // namespace
 
-const ScenarioInfo* draw_assignment(const Chrome& chrome, Selection& selection, Ui& ui, const Rect& area) {
+const ScenarioInfo* draw_assignment(const Chrome& chrome, Selection& selection, CommandSink& commands,
+                                    Ui& ui, const Rect& area) {
   constexpr float kInside = 28;  // px between the sheet's edge and its content
   const Tasks tasks = tasks_of(chrome);
   const auto open = std::find_if(tasks.begin(), tasks.end(),
@@ -103,8 +136,9 @@ const ScenarioInfo* draw_assignment(const Chrome& chrome, Selection& selection, 
   const ScenarioInfo* next = open == tasks.end() ? nullptr : *open;
   Rect rest = area.inset(std::max(8.0F, (area.w - kWidestAssignment) / 2), 0);
   float wanted = 0;
-  for (const ScenarioInfo* info : tasks) wanted += tile_height(*info, ui, rest.w - 14) + kTileGap;
-  const float sheet = wanted + 156 + 32 + 64 + 2 * kInside;
+  for (const ScenarioInfo* info : tasks)
+    wanted += tile_height(with_progress(*info, chrome), ui, rest.w - 14) + kTileGap;
+  const float sheet = wanted + 156 + 2 * 32 + 64 + 2 * kInside;
   if (!ui.narrow() && area.h > 520 + 2 * kInside) {
     rest = rest.inset(0, std::max(0.0F, (area.h - std::max(sheet, 521 + 2 * kInside)) / 2));
     fill(ui.list(), rest.inset(-kInside, 0), ink(ui.theme().panel), 2 * kCorner);
@@ -113,6 +147,7 @@ const ScenarioInfo* draw_assignment(const Chrome& chrome, Selection& selection, 
   }
   ui.region("assignment", rest);
   draw_assignment_head(tasks, chrome, ui, rest);
+  draw_assignment_student(chrome, commands, ui, rest.cut_top(ui.narrow() ? kTouchTarget : 32));
   const Rect buttons = rest.cut_bottom(ui.narrow() ? kTouchTarget + 8 : 40).inset(0, ui.narrow() ? 4 : 0);
   const Rect list = rest.inset(0, 8);
   const ScenarioInfo* chosen = nullptr;
@@ -126,7 +161,8 @@ const ScenarioInfo* draw_assignment(const Chrome& chrome, Selection& selection, 
                           .is_late = chrome.is_late(info->name),
                           .is_next = info == next,
                           .names_kind = true};
-    if (draw_tile(*info, state, ui, rows.cut_top(tile_height(*info, ui, list.w - 14))).clicked)
+    const ScenarioInfo shown = with_progress(*info, chrome);
+    if (draw_tile(shown, state, ui, rows.cut_top(tile_height(shown, ui, list.w - 14))).clicked)
       chosen = info;
     rows.cut_top(kTileGap);
   }

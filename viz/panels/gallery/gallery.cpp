@@ -342,7 +342,7 @@ bool draw_gallery_cards(const Chrome& chrome, Selection& selection, CommandSink&
                         const Rect& area) {
   const bool is_making = selection.gallery.making.on;
   const Outcome outcome = chrome.set && !selection.gallery.whole && !is_making
-                              ? Outcome{draw_assignment(chrome, selection, ui, area)}
+                              ? Outcome{draw_assignment(chrome, selection, commands, ui, area)}
                               : draw_showcase(chrome, selection, commands, ui, area);
   if (outcome.answer != nullptr) commands.steer(std::get<Steering>(outcome.answer->line.what));
   const ScenarioInfo* chosen = outcome.chosen;

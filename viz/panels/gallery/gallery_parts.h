@@ -26,6 +26,7 @@ Item draw_tile(const ScenarioInfo& info, const TileState& state, Ui& ui, const R
 void draw_miniature(const Miniature& picture, Ui& ui, const Rect& area);
 
 // Returns the task that was chosen, or null. REQUIRES: Chrome::set.
-const ScenarioInfo* draw_assignment(const Chrome& chrome, Selection& selection, Ui& ui, const Rect& area);
+const ScenarioInfo* draw_assignment(const Chrome& chrome, Selection& selection, CommandSink& commands,
+                                    Ui& ui, const Rect& area);
 
 }  // namespace raftarium::viz

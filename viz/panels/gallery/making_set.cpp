@@ -1,5 +1,7 @@
 // The assignment that a teacher is creating: its title, the student ID that it asks for, its size and its link.
 
+#include <algorithm>
+
 #include "viz/drawing/text.h"
 #include "viz/panels/panels.h"
 
@@ -9,10 +11,30 @@ namespace {
 
 float row_height(const Ui& ui) { return ui.narrow() ? kTouchTarget : 32; }
 
+// Warns if students will have nothing to submit, and offers points for turns if a chosen chapter has any.
+void draw_points_row(const Chrome& chrome, TaskSet& set, Ui& ui, Rect row) {
+  const bool has_turns =
+      std::any_of(chrome.scenarios.begin(), chrome.scenarios.end(),
+                  [&](const ScenarioInfo& info) { return info.has_turns && set.place(info.name) > 0; });
+  set.counts_turns = set.counts_turns && has_turns;
+  if (has_turns && ui.button(row.cut_right(ui.button_width("Turns are practice")),
+                             {"set.turns", set.counts_turns ? "Turns earn points" : "Turns are practice",
+                              text::kTurnsTip, "", Icon::None, Button::Style::Plain}))
+    set.counts_turns = !set.counts_turns;
+  if (set.names.empty() || chrome.has_points(set)) return;
+  const Pen pen = ui.semibold(type::kSmall, ui.theme().warning);
+  const char* warning =
+      ui.narrow() ? "Nothing to submit."
+      : has_turns ? "Students will have nothing to submit. Add an exercise, or let turns earn points."
+                  : "Students will have nothing to submit. Add an exercise if you want grades.";
+  draw_text(ui.list(), pen, {row.x, row.center().y}, fitted(pen, warning, row.w - 8));
+  ui.region("set.warning", row);
+}
+
 }  // namespace
 
 float making_set_height(const Ui& ui) {
-  return ui.narrow() ? 3 * row_height(ui) + 22 : row_height(ui) + 16;
+  return ui.narrow() ? 4 * row_height(ui) + 26 : 2 * row_height(ui) + 20;
 }
 
 void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& commands, Ui& ui, Rect area) {
@@ -22,6 +44,8 @@ void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& co
   const float row = row_height(ui);
   line(ui.list(), area.min(), {area.right(), area.y}, ink(theme.line));
   area.cut_top(ui.narrow() ? 6.0F : 10.0F);
+  draw_points_row(chrome, making.set, ui, area.cut_top(row));
+  area.cut_top(4);
   Rect buttons = ui.narrow() ? area.cut_bottom(row) : area;
   const auto press = [&](const char* name, const char* label, const char* tip, Button::Style style,
                          bool enabled) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "classroom/exercise.h"
 #include "viz/drawing/text.h"
 #include "viz/panels/panels.h"
@@ -27,6 +28,8 @@ struct WorkCount {
   std::string solved;
   std::string open;       // only with a set
   std::string late;       // see Chrome::late
+  std::size_t turns = 0;  // that earn points
+  std::size_t own_attacks = 0;
   bool has_work = false;  // solved or not
 };
 
@@ -42,6 +45,13 @@ WorkCount tally_of(const Chrome& chrome) {
                                                : tally.open;
     // A teacher's own exercise has no title here.
     list += (list.empty() ? "" : ", ") + (exercise == nullptr ? name : exercise->title);
+  }
+  for (const auto& [task, progress] : chrome.rounds) {
+    if (!chrome.set || chrome.set->place(task) == 0 || !chrome.has_points(*chrome.set)) continue;
+    tally.has_work = tally.has_work || progress.has_work;
+    if (!chrome.set->counts_turns) continue;
+    tally.turns += progress.turns;
+    tally.own_attacks += progress.own_attacks;
   }
   return tally;
 }
@@ -68,13 +78,17 @@ Says says_of(const Chrome& chrome, const WorkCount& tally) {
     if (!tally.solved.empty()) says.after.emplace_back(text::kSolvedByNobody);
     return says;
   }
-  says.after.push_back(tally.solved.empty() ? text::kNoneSolved
-                                            : "Solved: " + with_full_stop(tally.solved));
+  if (tally.turns > 0)
+    says.after.push_back(
+        base::text("Turns won without Show me: ", tally.own_attacks, " of ", tally.turns, '.'));
+  if (!tally.solved.empty()) says.after.push_back("Solved: " + with_full_stop(tally.solved));
+  if (says.after.empty()) says.after.emplace_back(text::kNoneSolved);
   if (!tally.late.empty())
     says.after.push_back("No point, because the first answer was wrong: " + with_full_stop(tally.late));
   if (!tally.open.empty()) says.after.push_back("Not solved yet: " + with_full_stop(tally.open));
   // Says where the file was saved, because this pop-up covers other notices.
-  if (tally.has_work && tally.solved.empty()) says.after.back() += " You can submit your attempts anyway.";
+  if (tally.has_work && tally.solved.empty() && tally.own_attacks == 0)
+    says.after.back() += " You can submit your attempts anyway.";
   if (tally.has_work) says.after.push_back(chrome.notice.empty() ? text::kGiveToTeacher : chrome.notice);
   return says;
 }
