@@ -114,6 +114,12 @@ std::string harm_in_words(const sim::World& world) {
     return base::text("A client was told that ", assignment_in_words(*write),
                       " is saved, and now no server has it.");
   const sim::Violation& violation = world.violations().front();
+  const raft::NodeId leader = world.leader();
+  for (const sim::Request* write : confirmed_writes(world)) {
+    if (leader != raft::kNone && !has_write(world, leader, *write))
+      return base::text(world.name(leader), " now leads without ", assignment_in_words(*write),
+                        ", although a client was told that it is saved.");
+  }
   const char* harm = "A leader lacks an entry that was committed before it won";
   if (violation.property == sim::Property::ElectionSafety) harm = "One term has had two leaders";
   if (violation.property == sim::Property::StateMachineSafety)

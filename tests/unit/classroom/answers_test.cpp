@@ -100,7 +100,7 @@ TEST_SUITE("answers") {
       if (!answer->run) continue;
       for (const lab::AnswerVariant& variant : answer->run->variants) {
         const bool is_option = answer->run->has_choice && !variant.verdict.empty();
-        EXPECT(variant.steps.size() >= (is_option ? variant.shared + 1 : 2));
+        EXPECT(variant.steps.size() >= (is_option ? variant.shared + 1 : answer->run->is_finale() ? 1 : 2));
         EXPECT(variant.steps.size() - (is_option ? variant.shared : 0) <= 6);
         EXPECT(variant.changes.find("dialect") == std::string::npos);
         for (const lab::AnswerStep& step : variant.steps)

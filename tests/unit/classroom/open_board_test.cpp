@@ -134,9 +134,15 @@ TEST_SUITE("the open board") {
     EXPECT(threat("invent-better-log") == raft::NodeId(2));
   }
 
-  TEST_CASE("a win is played on until the write is gone, and later moves are dropped") {
+  TEST_CASE("a win names the write, and later moves are dropped") {
     const Attack attack = on_board("isolate.S1-put.S1-timeout.S2-crash.S3", "invent-commit");
     EXPECT(attack.moves.size() == 3);
+    EXPECT(attack.variant.steps.back().says ==
+           "S2 now leads without x = 1, although a client was told that it is saved.");
+  }
+
+  TEST_CASE("a win is played on if a repaired cluster and one more write erase the last copy") {
+    const Attack attack = on_board("isolate.S3-put.S1-crash.S1-heal.S3-timeout.S3", "invent-better-log");
     EXPECT(attack.variant.steps.back().says ==
            "A client was told that x = 1 is saved, and now no server has it.");
   }

@@ -211,7 +211,9 @@ TEST_SUITE("the reader's turn") {
       CAPTURE(round->id);
       const lab::Moves& solution = round->run->puzzle->solution;
       EXPECT(solutions.insert(lab::to_link(solution)).second);
-      for (lab::Moves made; made.size() < solution.size(); made.push_back(solution[made.size()]))
+      // Round 1 has a single server, and once that is down, it can only be restarted.
+      const std::size_t with_choice = round->id == "invent-copies" ? 1 : solution.size();
+      for (lab::Moves made; made.size() < with_choice; made.push_back(solution[made.size()]))
         EXPECT(play_attack(*round, made)->next.size() > 1);
     }
   }

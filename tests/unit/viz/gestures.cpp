@@ -83,8 +83,10 @@ std::string first_difference(const std::string& check, const Snapshot& before, S
 
 std::string check_reload(BrowserTab& tab) {
   // The cluster that a lesson leaves behind is stored only once the user acts on it.
+  // A teacher who has copied an assignment's link has it in the address, so a reload opens the assignment.
   const bool is_checked =
-      come_to_rest(tab) && shows_document(tab.app()) && !tab.app().workbench().is_finished_lesson();
+      come_to_rest(tab) && shows_document(tab.app()) && !tab.app().workbench().is_finished_lesson() &&
+      !(tab.app().workbench().selection().gallery.making.on && tab.address().starts_with("?set="));
   const Snapshot before = snapshot_of(tab.app());
   tab.reload();
   return come_to_rest(tab) && is_checked ? first_difference("A reload", before, snapshot_of(tab.app()))

@@ -78,8 +78,10 @@ TEST_SUITE("answers on the screen") {
           student.go("?answer=" + answer.id);
           EXPECT(student.view("answer") == answer.id);
           EXPECT(student.has("stage") == answer.run.has_value());
-          if (!answer.run) student.proofread();
-          for (std::size_t number = 0; answer.run && number < answer.run->variants.size(); ++number) {
+          const bool has_steps =
+              answer.run && !answer.run->is_finale();  // screen_board_test.cpp plays the board
+          if (!has_steps) student.proofread();
+          for (std::size_t number = 0; has_steps && number < answer.run->variants.size(); ++number) {
             const lab::AnswerVariant& variant = answer.run->variants[number];
             for (std::size_t step = variant.shared; step < variant.steps.size(); ++step) {
               INFO(variant.name, ", step ", step + 1);

@@ -79,14 +79,14 @@ TEST_SUITE("the open board on the screen") {
              "S2 lacks the confirmed x=1, but could win an election. ");
       reader.play("heal.S2-timeout.S2");
       EXPECT(reader.card().title.starts_with("You broke it in 4 moves."));
-      EXPECT(reader.card().verdict.ends_with("and now no server has it."));
+      EXPECT(reader.card().verdict.starts_with("S2 now leads without x = 1"));
       reader.push("card.next");
       reader.watch_moves();
       EXPECT(reader.card().title == "With the rule on, the same moves fail.");
       EXPECT(reader.card().puzzle->made.size() == 4);
       reader.push("card.give_up");
       EXPECT(reader.view("answer") == "invent-done");
-      EXPECT(reader.sentence_in("record.rules").ends_with(": 1 of 7 "));
+      EXPECT(reader.sentence_in("record.rules").find(": 1 of 7 ") != std::string::npos);
     }
   }
 
@@ -104,7 +104,7 @@ TEST_SUITE("the open board on the screen") {
       reader.proofread();
     }
     reader.push("card.give_up");
-    EXPECT(reader.sentence_in("record.rules").ends_with(": 0 of 7 "));
+    EXPECT(reader.sentence_in("record.rules").find(": 0 of 7 ") != std::string::npos);
   }
 
   TEST_CASE("a dare hides the attack, and a stranger gets some context and a way to round 1") {

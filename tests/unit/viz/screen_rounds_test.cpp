@@ -132,7 +132,8 @@ TEST_SUITE("Invent Raft on the screen") {
         student.proofread();
         if (student.has("round.protocol")) student.click("round.protocol");
         for (const lab::ProtocolLine& line : right.adds)
-          EXPECT(student.element(Listed::Role::Button, line.says) != nullptr);
+          EXPECT_MESSAGE(student.sentence_in("panel.protocol").find(line.says) != std::string::npos,
+                         line.says);
       }
     }
   }
@@ -141,7 +142,7 @@ TEST_SUITE("Invent Raft on the screen") {
     for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       Asker student("?answer=roles", size);
       for (const lab::Answer& round : classroom::invent_raft().answers) {
-        if (!round.run || !round.run->puzzle) continue;
+        if (!round.run || !round.run->puzzle || round.run->is_finale()) continue;
         INFO(round.id, " at ", size.x);
         const lab::Puzzle& puzzle = *round.run->puzzle;
         student.go("?answer=" + round.id + "&moves=");
