@@ -185,8 +185,9 @@ TEST_SUITE("Invent Raft on the screen") {
       student.use(move);
       watch_consequences(student);
     }
-    EXPECT(student.card().verdict ==
-           "That did not work. S3 has won, and it has z = 9. Undo, and try again.");
+    EXPECT(
+        student.card().verdict ==
+        "S1 replaces x = 7 and y = 8 with z = 9. That did not work. S3 has won, and it has z = 9. Undo, and try again.");
     EXPECT(student.app().workbench().activity().position_in_link() == "&moves=heal.S1-timeout.S3");
     student.push("card.hint");
     EXPECT(student.card().verdict.starts_with("Hint: Which server lacks z = 9?"));
@@ -302,7 +303,7 @@ TEST_SUITE("Invent Raft on the screen") {
       EXPECT(card_in_words() == card);
     };
     for (const lab::Answer& round : test::some_of(classroom::invent_raft().answers)) {
-      if (!round.run || !round.run->is_round()) continue;
+      if (!round.run || !round.run->has_choice) continue;
       student.go("?answer=" + round.id);
       int presses = 0;
       for (travel(); !student.card().finishes; travel()) {
@@ -324,6 +325,15 @@ TEST_SUITE("Invent Raft on the screen") {
         }
       }
     }
+    student.go("?answer=invent-attack&off=invent-commit");
+    for (const char* move : {"isolate S1", "put S1", "timeout S2"}) {
+      student.push("card.hint");
+      travel();
+      make_move(student, *lab::parse_move(move, {}));
+      travel();
+    }
+    student.push("card.next");
+    travel();
     REQUIRE(student.app().open_text("mine.md", kChapterWithSearch).ok());
     student.go("?lesson=mine&step=1");
     student.use("Attack my protocol");
