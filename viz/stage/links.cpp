@@ -51,6 +51,15 @@ Curve route_in_ring(const Stage& stage, Vec2 from, Vec2 to, float leave) {
   }
   const Curve straight = bent(0);
   if (leave > 0 || stage.placer.is_clear(straight.points(0.85F))) return straight;
+  constexpr float kRoomForLabel = 70;
+  // Right below the clients, a way round would run through the server, so the line ends at its plate.
+  for (int tenths = 9; std::fabs(from.x - to.x) < 1.5F * reach && tenths >= 3; --tenths) {
+    const Vec2 end = straight.at(0.1F * static_cast<float>(tenths));
+    const Curve shorter = Curve::through(from, mix(from, end, 0.5F), end);
+    if (length(end - from) >= kRoomForLabel &&
+        stage.placer.is_clear(shorter.points(8 / length(end - from))))
+      return shorter;
+  }
   return route_from_below(stage, to, reach).value_or(straight);
 }
 
