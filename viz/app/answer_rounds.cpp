@@ -65,8 +65,8 @@ void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves,
   position.hint.reset();
   if (shown_from < attack.moves.size()) position.step = attack.first_steps[shown_from];
   // An attack that has won stays the reader's while it is played against the whole protocol.
-  const bool is_replay = is_open_board() && !position.off && position.moves == this->position().moves;
-  if (position.solver != Solver::ShowMe && !is_replay)
+  const bool is_whole = is_open_board() && !position.off;
+  if (is_whole ? position.moves != this->position().moves : position.solver != Solver::ShowMe)
     position.solver = attack.wins ? Solver::Reader : Solver::Unknown;
   if (position.solver == Solver::Reader && attack.wins && card_.is_built_in()) {
     const lab::BoardSwitch* off = played->switched_off();
@@ -260,6 +260,7 @@ void AnswerActivity::show_promise() {
   if (is_open_board()) {
     const sim::World& world = timeline().world();
     const sim::Request* lost = classroom::lost_write(world);
+    if (lost == nullptr && !world.violations().empty()) lost = classroom::write_that_leader_lacks(world);
     guide.outlook = classroom::outlook_of(world);
     if (lost != nullptr) guide.outlook->confirmed = lost->key() + "=" + lost->written();
     if (!guide.outlook->confirmed.empty()) guide.promise = guide.outlook->confirmed + " is saved";

@@ -51,9 +51,9 @@ void argue(const classroom::PlayedAnswer& round, const classroom::Outlook& outlo
   } else if (!outlook.confirmed.empty()) {
     puzzle.argument = base::text(
         "A majority has ", outlook.confirmed,
-        ", a winner needs one of their votes, and they refuse any log that is behind theirs. A log that is not behind comes from a leader that had ",
-        outlook.confirmed,
-        ", so every winner has it, if servers do not lie and disks keep what they synced.");
+        ", and a winner needs one of their votes. Voters refuse a log that is behind, and leaders commit only "
+        "with their own term, so every winner has ",
+        outlook.confirmed, " too, if servers do not lie and disks keep what they synced.");
   }
 }
 
@@ -73,7 +73,11 @@ void describe_open_board(const lab::Answer& answer, const classroom::PlayedAnswe
                                                           .is_rule_off = off != nullptr,
                                                           .is_for_stranger = view.is_stranger});
   const std::string moves = base::counted(round.attack->moves.size(), "move");
-  const std::string write = outlook.confirmed.empty() ? "a confirmed write" : outlook.confirmed;
+  const raft::NodeId threat = outlook.threat();
+  const std::string write = threat != raft::kNone
+                                ? outlook.servers.at(static_cast<std::size_t>(threat.value() - 1)).lacks
+                            : outlook.confirmed.empty() ? "a confirmed write"
+                                                        : outlook.confirmed;
   if (puzzle.has_won) {
     card.title =
         (position.solver == Solver::Reader ? "You broke it in " : "This breaks it in ") + moves + '.';

@@ -33,10 +33,10 @@ void draw_outlook(const Stage& stage) {
   for (std::size_t i = 0; i < std::min(outlook->servers.size(), stage.at.size()); ++i) {
     const classroom::Prospect& one = outlook->servers[i];
     const bool is_threat = one.could_win && !one.lacks.empty();
-    const char* verdict = !one.could_win ? "No"
-                          : !one.is_down ? "Yes"
-                          : is_brief     ? "Yes, if restarted"
-                                         : "Yes, after a restart";
+    const char* verdict = !one.could_win    ? "No"
+                          : one.is_down     ? (is_brief ? "Yes, if restarted" : "Yes, after a restart")
+                          : one.is_isolated ? (is_brief ? "Yes, if reached" : "Yes, once reconnected")
+                                            : "Yes";
     Words has = !one.lacks.empty()           ? "it lacks " + Words(one.lacks)
                 : outlook->confirmed.empty() ? Words()
                                              : "it has " + Words(outlook->confirmed);

@@ -6,7 +6,6 @@
 #include "classroom/puzzle_words.h"
 #include "kv/command.h"
 #include "lab/scenario/changeable_rules.h"
-#include "raft/rules.h"
 
 namespace raftarium::classroom {
 namespace {
@@ -49,13 +48,14 @@ bool has_write(const sim::World& world, raft::NodeId id, const sim::Request& wri
 bool finds_up_to_date(const sim::World& world, raft::NodeId voter, raft::NodeId candidate) {
   const raft::EntryId theirs = end_of_log(world, candidate);
   const raft::EntryId own = end_of_log(world, voter);
+  const bool is_up_to_date = theirs.term != own.term ? theirs.term > own.term : theirs.index >= own.index;
   return answer_in_force(world, {.condition = raft::Condition::UpToDate,
                                  .node = voter,
                                  .peer = candidate,
                                  .values = {value_of(theirs.term), value_of(theirs.index),
                                             value_of(own.term), value_of(own.index),
                                             value_of(world.member(voter).status().hard_state.commit)},
-                                 .standard = raft::Rules::is_up_to_date(theirs, own) ? 1 : 0}) != 0;
+                                 .standard = is_up_to_date ? 1 : 0}) != 0;
 }
 
 std::vector<const sim::Request*> confirmed_writes(const sim::World& world) {
@@ -87,6 +87,9 @@ Outlook outlook_of(const sim::World& world) {
     Prospect& one = outlook.servers.emplace_back();
     const member::Member& member = world.member(id);
     one.is_down = !member.running();
+    one.is_isolated = needed > 1 && std::all_of(all.begin(), all.end(), [&](raft::NodeId other) {
+                        return other == id || world.network().link(id, other).cut;
+                      });
     one.loses_log = one.is_down && end_of_log(world, id).index < member.storage().last_index();
     for (const raft::NodeId voter : all) {
       if (voter != id && !finds_up_to_date(world, voter, id)) one.refusing.push_back(voter);
@@ -109,24 +112,30 @@ const sim::Request* lost_write(const sim::World& world) {
   return nullptr;
 }
 
+const sim::Request* write_that_leader_lacks(const sim::World& world) {
+  for (const sim::Request* write : confirmed_writes(world)) {
+    if (world.leader() != raft::kNone && !has_write(world, world.leader(), *write)) return write;
+  }
+  return nullptr;
+}
+
 std::string harm_in_words(const sim::World& world) {
   if (const sim::Request* write = lost_write(world))
     return base::text("A client was told that ", assignment_in_words(*write),
                       " is saved, and now no server has it.");
   const sim::Violation& violation = world.violations().front();
-  const raft::NodeId leader = world.leader();
-  for (const sim::Request* write : confirmed_writes(world)) {
-    if (leader != raft::kNone && !has_write(world, leader, *write))
-      return base::text(world.name(leader), " now leads without ", assignment_in_words(*write),
-                        ", although a client was told that it is saved.");
-  }
-  const char* harm = "A leader lacks an entry that was committed before it won";
+  if (const sim::Request* write = write_that_leader_lacks(world))
+    return base::text(world.name(world.leader()), " now leads without ", assignment_in_words(*write),
+                      ", although a client was told that it is saved.");
+  std::string harm = base::text("The check for ", sim::describe(violation.property), " has failed");
+  if (violation.property == sim::Property::LeaderCompleteness)
+    harm = "The new leader lacks an entry that was committed, although no client was told";
   if (violation.property == sim::Property::ElectionSafety) harm = "One term has had two leaders";
   if (violation.property == sim::Property::StateMachineSafety)
     harm = "Two servers have committed different entries at the same index";
   if (violation.property == sim::Property::Linearizability)
     harm = "Two writes were confirmed in an impossible order";
-  return base::text(harm, '.');
+  return base::text(harm, ". That is unsafe too.");
 }
 
 }  // namespace raftarium::classroom

@@ -13,6 +13,7 @@ namespace raftarium::classroom {
 struct Prospect {
   bool could_win = false;
   bool is_down = false;
+  bool is_isolated = false;              // and it needs the votes of others
   bool loses_log = false;                // in the restart that it needs
   std::vector<raft::NodeId> refusing{};  // the voters that find its log behind theirs
   std::string lacks{};  // the first confirmed write that it does not have, as "x=1"; empty: none
@@ -30,6 +31,8 @@ struct Outlook {
 Outlook outlook_of(const sim::World& world);
 // The first confirmed write that no server has any more, or null.
 const sim::Request* lost_write(const sim::World& world);
+// The first confirmed write that the newest leader does not have, or null.
+const sim::Request* write_that_leader_lacks(const sim::World& world);
 // What is broken, in the words of the story. REQUIRES: a write is lost, or the world has a violation.
 std::string harm_in_words(const sim::World& world);
 

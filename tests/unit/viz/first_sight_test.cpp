@@ -97,7 +97,9 @@ TEST_SUITE("first sight") {
         {"&stage=rows", "stage.ring"},
         {"&disks=on", "stage.disks"},
         {"&compare=pre_vote%3Dtrue", "view.watch"}};
-    for (const auto& [query, region] : links) {
+    for (const auto& link : links) {
+      const std::string query = link.first;
+      const std::string region = link.second;
       CAPTURE(query);
       Screen screen({1280, 800}, {}, Screen::Controls::AsStored);
       REQUIRE(screen.app().open_link("?scenario=first_election&nonstop&t=1000000&paused" + query).ok());
@@ -152,7 +154,8 @@ TEST_SUITE("first sight") {
       }
       EXPECT(places.size() >= 4);
       visitor.click("stage.rows");
-      for (const auto& [name, place] : places) EXPECT_MESSAGE(visitor.region(name) == place, name);
+      for (const auto& place : places)
+        EXPECT_MESSAGE(visitor.region(place.first) == place.second, place.first);
     }
     FreePlayer visitor({1280, 800}, {}, Screen::Controls::All);
     visitor.click("member.2");

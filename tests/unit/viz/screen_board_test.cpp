@@ -77,7 +77,9 @@ TEST_SUITE("the open board on the screen") {
       reader.play("isolate.S2-put.S1");
       EXPECT(reader.sentence_in("card.warning") ==
              "S2 lacks the confirmed x=1, but could win an election. ");
+      EXPECT(reader.words_in("outlook.2").starts_with(size.x > 390 ? "Yes, once reconnected" : "Yes, if"));
       reader.play("heal.S2-timeout.S2");
+      if (size.x > 390) EXPECT(reader.has("promise.broken"));
       EXPECT(reader.card().title.starts_with("You broke it in 4 moves."));
       EXPECT(reader.card().verdict.starts_with("S2 now leads without x = 1"));
       reader.push("card.next");
@@ -103,6 +105,10 @@ TEST_SUITE("the open board on the screen") {
       EXPECT(reader.card().title.starts_with("This breaks it in "));
       reader.proofread();
     }
+    reader.push("card.next");
+    reader.watch_moves();
+    reader.push("card.back");
+    EXPECT(reader.card().title == "Make Raft lose x=1. Every move is allowed.");
     reader.push("card.give_up");
     EXPECT(reader.sentence_in("record.rules").find(": 0 of 7 ") != std::string::npos);
   }

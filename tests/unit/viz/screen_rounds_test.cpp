@@ -185,9 +185,9 @@ TEST_SUITE("Invent Raft on the screen") {
       student.use(move);
       watch_consequences(student);
     }
-    EXPECT(
-        student.card().verdict ==
-        "S1 replaces x = 7 and y = 8 with z = 9. That did not work. S3 has won, and it has z = 9. Undo, and try again.");
+    EXPECT(student.card().verdict ==
+           "S1 replaces x = 7 and y = 8 with z = 9. "
+           "That did not work. S3 has won, and it has z = 9. Undo, and try again.");
     EXPECT(student.app().workbench().activity().position_in_link() == "&moves=heal.S1-timeout.S3");
     student.push("card.hint");
     EXPECT(student.card().verdict.starts_with("Hint: Which server lacks z = 9?"));

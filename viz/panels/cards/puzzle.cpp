@@ -203,7 +203,7 @@ void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& c
     });
     column.gap(4);
   };
-  add_row("Attacks that you found yourself", attacks, "record.attacks");
+  add_row("Rounds that you broke yourself", attacks, "record.attacks");
   add_row("Repairs that were right at the first try", repairs, "record.repairs");
   add_row("Missing rules that you exploited", rules, "record.rules");
   if (chrome.card && !chrome.card->verdict.empty())
