@@ -20,7 +20,7 @@ from support.real_cluster import Cluster, reserved_ports  # noqa: E402
 
 FOLDER = ROOT / "assets" / "docs" / "students" / "tour"
 COLOURS = 192
-WIDE, TELEPHONE = (1280, 800), (390, 844)
+WIDE, TELEPHONE = (1280, 800), (390, 664)
 LINK_PREVIEW = (1280, 670)  # sites crop a preview to 1.91:1
 NEW_USER = ""  # in place of a scenario: the welcome page
 
@@ -68,7 +68,7 @@ PICTURES = [
      ["click view.measure", "finish", "click experiment.variants",
       "click experiment.vary.election_timeout", "finish"], []),
     ("edit_logs", "first_election", 1.0, WIDE, ["click view.logs", "click table.figure_7", "click table.elect"], []),
-    ("telephone", "split_brain", 2.82, TELEPHONE, ["click tab.story"], []),
+    ("telephone", "?scenario=split_brain&t=2809000&paused&nonstop&controls=few", 0.0, TELEPHONE, [], []),
 ]
 
 
@@ -78,7 +78,7 @@ ROUND = "?answer=invent-better-log&moves=", (1100, 690)
 ROUND_OPENING = ["click member.1", "click offer.heal", "await card.made.1 card.move", "settle", "click member.1",
                  "await offer.timeout"]
 ROUND_CLICKS = ["offer.timeout", "card.choice.1", "card.choice.0", "card.next"]
-FRAME_S = 0.15  # with more frames, ImageMagick runs out of the memory that Debian's policy gives it
+FRAME_S = 0.25  # with more frames, ImageMagick runs out of the memory that Debian's policy gives it
 
 # Its second animation, as arguments of `film`.
 ANIMATION = ["?answer=wal", "--rate", "10", "--size", "880x520", "--out", str(ROOT / "assets/docs/torn_write.gif")]
