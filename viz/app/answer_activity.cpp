@@ -329,7 +329,11 @@ void AnswerActivity::trim(Frame& frame) const {
   const auto& hidden = bench().selection().guide.round;
   if (!hidden) return;
   hide_uninvented(*hidden, frame);
-  if (const auto& outlook = bench().selection().guide.outlook; outlook && phase() != Phase::Detour) {
+  // The first turn, with its single server, is about what a crash does to the memory.
+  const bool is_first_turn = card_.is_built_in() && played_ && played_->attack && frame.members.size() == 1;
+  const std::optional<classroom::Outlook> outlook =
+      is_first_turn ? classroom::outlook_of(timeline().world()) : bench().selection().guide.outlook;
+  if (outlook && phase() != Phase::Detour) {
     for (std::size_t i = 0; i < outlook->servers.size(); ++i) {
       if (outlook->servers[i].loses_log) frame.members.at(i).entries.clear();
     }

@@ -109,6 +109,7 @@ void press_client_buttons(const Stage& stage, CommandSink& commands) {
   const bool writes = buttons > 1 && is_pressed("stage.write", "Write", text::kClient);
   const bool reads = buttons > 0 && is_pressed("stage.read", "Read", text::kRead);
   if (!writes && !reads) return;
+  if (stage.selection.guide.has_few_controls) stage.selection.stage.offers_for = {};
   commands.act(writes ? next_put(stage.frame, raft::kNone) : next_read(stage.frame, raft::kNone));
   if (stage.selection.guide.request_resumes) commands.steer(cmd::TogglePlay{});
 }

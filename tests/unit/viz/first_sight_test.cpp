@@ -267,6 +267,17 @@ TEST_SUITE("first sight") {
     }
   }
 
+  TEST_CASE("a suggestion or a request closes the bar at a server") {
+    FreePlayer visitor;
+    for (const char* button : {"stage.write", "try.split"}) {
+      visitor.click("member.3");
+      REQUIRE(visitor.has("offer.crash"));
+      visitor.click(button);
+      EXPECT_FALSE(visitor.has("offer.crash"));
+      visitor.key(ImGuiKey_Escape);
+    }
+  }
+
   TEST_CASE("a read during a pause is played") {
     FreePlayer visitor;
     visitor.click("transport.play");

@@ -172,6 +172,14 @@ TEST_SUITE("Invent Raft on the screen") {
     }
   }
 
+  TEST_CASE("in the first turn, a crash empties the log at once") {
+    Asker student("?answer=invent-copies&moves=");
+    EXPECT(student.frame().members[0].entries.size() == 1);
+    student.go("?answer=invent-copies&moves=crash.S1");
+    EXPECT(student.frame().members[0].entries.empty());
+    student.proofread();
+  }
+
   TEST_CASE("a line that fails says why, Undo takes a move back, and other actions change nothing") {
     Asker student("?answer=invent-better-log&moves=");
     const std::uint64_t position = student.frame().digest;

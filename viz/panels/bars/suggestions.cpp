@@ -37,6 +37,7 @@ void draw_suggestions(const DockRoom& room) {
                   {name, one.label, one.obstacle != nullptr ? one.obstacle : "", "", Icon::None,
                    is_next ? Button::Style::Primary : Button::Style::Plain, one.obstacle == nullptr,
                    one.obstacle != nullptr})) {
+      selection.stage.offers_for = {};  // the bar at a server would cover what follows
       commands.act(one.command(frame));
       if (!chrome.playing) commands.steer(cmd::TogglePlay{});
     }
