@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "narration_facts.h"
+#include "sim/torn_write.h"
 
 namespace raftarium::lab::facts {
 
@@ -192,6 +193,10 @@ constexpr Sentence kWorld[] = {
      [](const Said& s) { return term(s.after, who(s)) <= term(s.before, who(s)); }},
     {"{S} fails to restart.", [](const Said& s) { return !runs(s.after, s.who()); }},
     {"It cannot recover from its disk.", [](const Said& s) { return !s.after.stopped_by(who(s)).empty(); }},
+    {"It had already cut the torn tail off its log.",
+     [](const Said& s) {
+       return sim::has_torn_tail(*s.before.disk(who(s))) && !sim::has_torn_tail(*s.after.disk(who(s)));
+     }},
     {"{S} restarts with an empty disk.",
      [](const Said& s) { return runs(s.after, s.who()) && is_empty_disk(s.before, s.who()); }},
     {"It had not persisted anything yet.",

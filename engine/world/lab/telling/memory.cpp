@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/torn_write.h"
+
 namespace raftarium::lab {
 
 using RaftKind = raft::Event::Kind;
@@ -72,6 +74,13 @@ void Memory::note_configuration(const raft::RawNode& core, Known& known) {
   }
 }
 
+void Memory::note_tail(const sim::World& world, const sim::Event& event) {
+  Known& known = members_[event.node.value() - 1];
+  const storage::MemoryDisk* disk = world.member(event.node).running() ? nullptr : world.disk(event.node);
+  const bool was_torn = std::exchange(known.has_torn_tail, disk != nullptr && sim::has_torn_tail(*disk));
+  known.has_cut_tail_and_failed = was_torn && !known.has_torn_tail && disk != nullptr;
+}
+
 void Memory::note(const sim::World& world) {
   members_.resize(world.config().members);
   for (const sim::Mistake& mistake : world.mistakes()) {
@@ -107,6 +116,7 @@ void Memory::note(const sim::World& world) {
     const bool may_stop =
         event.kind == sim::Event::Kind::Acted || event.kind == sim::Event::Kind::StorageFailed;
     if (event.node == noted && !may_stop) continue;
+    if (event.kind == sim::Event::Kind::Acted) note_tail(world, event);
     noted = event.node;
     note_log(world.member(noted), may_stop, members_[noted.value() - 1]);
   }

@@ -32,6 +32,8 @@ class Memory {
 
   const Saved& saved(raft::NodeId node) const { return of(node).saved; }
   const Discarded& discarded(raft::NodeId node) const { return of(node).discarded; }
+  // True if the last restart of `node` has failed, but only after it had cut off a torn tail.
+  bool has_cut_tail_and_failed(raft::NodeId node) const { return of(node).has_cut_tail_and_failed; }
   // True if `leader` gave up its last handover to `to`.
   bool gave_up(raft::NodeId leader, raft::NodeId to) const { return contains(of(leader).gave_up, to); }
   // True if `node` was removed, but has not applied that change and still counts itself in.
@@ -86,6 +88,8 @@ class Memory {
     std::map<raft::NodeId, Attempt> attempts;  // to reach this member, by leader
     std::set<raft::Index> rejected_matches;
     std::size_t cluster = 0;  // position in clusters_
+    bool has_torn_tail = false;
+    bool has_cut_tail_and_failed = false;
     bool is_joining = false;  // wiped, and since then outside its own configuration
   };
   const Known& of(raft::NodeId node) const;
@@ -93,6 +97,7 @@ class Memory {
   void note_rejection(const sim::World& world, const sim::Event& event);
   void note_configuration(const raft::RawNode& core, Known& known);
   void note_core(const sim::World& world, const raft::Event& event);
+  void note_tail(const sim::World& world, const sim::Event& event);
   static void note_log(const member::Member& member, bool has_stopped, Known& known);
 
   std::vector<Known> members_;                // S1 first

@@ -114,7 +114,11 @@ std::string lost_while_down(const sim::World& world, const Memory& memory, raft:
 Told about_restart(const sim::World& world, const Memory& memory, const sim::Command& command) {
   const std::string who = world.name(command.node);
   const member::Member& member = world.member(command.node);
-  if (!member.running()) return {text(who, " fails to restart."), "It cannot recover from its disk."};
+  if (!member.running())
+    return {text(who, " fails to restart."),
+            text("It cannot recover from its disk.", memory.has_cut_tail_and_failed(command.node)
+                                                         ? " It had already cut the torn tail off its log."
+                                                         : "")};
   if (command.force_new_cluster && !member.storage().is_blank())
     return {text(who, " restarts as a new single-server cluster."),
             about_new_cluster(world, memory.saved(command.node), command.node)};
