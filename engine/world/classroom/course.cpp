@@ -129,6 +129,8 @@ std::optional<CourseItem> item_to_continue(const std::vector<std::string>& finis
   const auto is_open = [&](const CourseItem& item) {
     return std::find(finished.begin(), finished.end(), item.key()) == finished.end();
   };
+  const std::vector<CourseItem> path = first_path();
+  const bool is_in_story = !std::all_of(path.begin(), path.end(), is_open);
   for (auto key = finished.rbegin(); key != finished.rend(); ++key) {
     for (const std::vector<CourseItem>& order : {order_of_path(), order_of_chapters()}) {
       const auto at = std::find_if(order.begin(), order.end(),
@@ -137,11 +139,13 @@ std::optional<CourseItem> item_to_continue(const std::vector<std::string>& finis
       if (at == order.end() ||
           (at->name == kFigure2 && order.front().name == kTourLesson && is_open(at[-1]) && is_open(at[-2])))
         continue;
+      // A single answer that was read out of order, as from a link, is a side trip.
+      if (is_in_story && at != order.begin() && !is_on_first_path(*at) && is_open(at[-1])) continue;
       const auto from = at->name == kFigure2 && order.front().name == kTourLesson ? at - 1 : at;
       if (const auto next = std::find_if(from, order.end(), is_open); next != order.end()) return *next;
     }
   }
-  for (const std::vector<CourseItem>& order : {first_path(), order_of_chapters()}) {
+  for (const std::vector<CourseItem>& order : {path, order_of_chapters()}) {
     if (const auto next = std::find_if(order.begin(), order.end(), is_open); next != order.end())
       return *next;
   }

@@ -248,6 +248,9 @@ TEST_SUITE("Invent Raft") {
     EXPECT(next_after({"answer:invent-commit", "answer:invent-copies"}) == "invent-timeouts");
     EXPECT(next_after({"answer:invent-attack", "answer:figure-2"}) == "invent-done");
     EXPECT(next_after({"answer:figure-2"}) == "voted-for-cleared");
+    EXPECT(next_after({"answer:invent-copies", "answer:duplicates"}) == "invent-commit");
+    EXPECT(next_after({"answer:invent-copies", "answer:figure-2", "answer:voted-for-cleared"}) !=
+           "invent-commit");
     // As earlier releases stored it, with a lesson that has left the contents.
     EXPECT(next_after({"first_steps", "answer:what-raft-solves", "agreement"}) == "roles");
     EXPECT(place_of_round(invent_raft(), *find_answer("invent-better-log").answer) == "Round 8 of 10");
