@@ -39,12 +39,12 @@ void describe_puzzle(const classroom::PlayedAnswer& round, RoundScene scene, con
 
 // The argument for Leader Completeness, or what takes its place while a rule is off.
 void argue(const classroom::PlayedAnswer& round, const classroom::Outlook& outlook, Card::Puzzle& puzzle) {
-  const raft::NodeId threat = outlook.threat();
+  const classroom::Prospect* threat = outlook.threat();
   const lab::BoardSwitch* off = round.switched_off();
-  puzzle.warns = threat != raft::kNone;
+  puzzle.warns = threat != nullptr;
   if (puzzle.warns) {
-    puzzle.argument = base::text(round.run.scenario.cluster.names.of(threat), " lacks the confirmed ",
-                                 outlook.servers.at(static_cast<std::size_t>(threat.value() - 1)).lacks,
+    puzzle.argument = base::text(round.run.scenario.cluster.names.of(threat->server), " lacks the ",
+                                 threat->lacks_confirmed ? "confirmed " : "committed ", threat->lacks,
                                  ", but could win an election.");
   } else if (off != nullptr) {
     puzzle.argument = base::text(off->without, " The number of moves to beat is ", off->attack.size(), '.');
@@ -73,9 +73,8 @@ void describe_open_board(const lab::Answer& answer, const classroom::PlayedAnswe
                                                           .is_rule_off = off != nullptr,
                                                           .is_for_stranger = view.is_stranger});
   const std::string moves = base::counted(round.attack->moves.size(), "move");
-  const raft::NodeId threat = outlook.threat();
-  const std::string write = threat != raft::kNone
-                                ? outlook.servers.at(static_cast<std::size_t>(threat.value() - 1)).lacks
+  const classroom::Prospect* threat = outlook.threat();
+  const std::string write = threat != nullptr           ? threat->lacks
                             : outlook.confirmed.empty() ? "a confirmed write"
                                                         : outlook.confirmed;
   if (puzzle.has_won) {

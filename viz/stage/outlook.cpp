@@ -32,7 +32,7 @@ void draw_outlook(const Stage& stage) {
             is_brief ? "could it win?" : "could it win an election?");
   for (std::size_t i = 0; i < std::min(outlook->servers.size(), stage.at.size()); ++i) {
     const classroom::Prospect& one = outlook->servers[i];
-    const bool is_threat = one.could_win && !one.lacks.empty();
+    const bool is_threat = one.is_threat();
     const char* verdict = !one.could_win    ? "No"
                           : one.is_down     ? (is_brief ? "Yes, if restarted" : "Yes, after a restart")
                           : one.is_isolated ? (is_brief ? "Yes, if reached" : "Yes, once reconnected")

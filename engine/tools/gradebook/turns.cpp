@@ -13,14 +13,10 @@ TurnJudge::Replay TurnJudge::replay(const lab::Answer& round, const lab::Moves& 
   // The moves before an impossible one may have taken all the events that an attack can have.
   if (!attack) return {attack.error().message, lab::kMaxAnswerWorldSteps};
   if (attack->is_too_long) return {attack->failure, lab::kMaxAnswerWorldSteps};
-  // An attack knows only the events of its setup.
-  lab::Run run(std::make_shared<const lab::Scenario>(attack->run.scenario));
-  run.stop_telling();
-  run.run_until(attack->run.ends.back().time_us, {});
   return {attack->wins ? ""
                        : "expected moves that reach the goal, got " +
                              lab::labels_of(moves, attack->run.scenario.cluster.names),
-          run.world().steps()};
+          attack->run.events};
 }
 
 std::vector<Grade> TurnJudge::grades_of(const classroom::Submission& submission,

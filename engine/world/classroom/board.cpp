@@ -44,20 +44,27 @@ bool Board::leads(raft::NodeId id) const {
 }
 
 // A client writes at whoever acts as a leader. In a turn it may try any server if nobody does.
-bool Board::makes_sense(const lab::Move& move) const {
+const char* Board::obstacle_to(const lab::Move& move) const {
   const auto [action, id, to] = move;
   const std::vector<raft::NodeId> all = world().members();
   const bool is_open = puzzle_->is_open();
-  if (std::max(id, to).value() > all.size()) return false;
-  if (action == Action::Drop) return is_open ? id != to && !is_cut(id, to) : !commands_of(move).empty();
-  if (is_open && action == Action::Heal) return is_isolated(id);
-  if (action == Action::Restart || !runs(id)) return action == Action::Restart && !runs(id);
+  const auto unless = [](bool is_possible, const char* obstacle) {
+    return is_possible ? nullptr : obstacle;
+  };
+  if (std::max(id, to).value() > all.size()) return "does not exist";
+  if (action == Action::Drop)
+    return unless(is_open ? id != to && !is_cut(id, to) : !commands_of(move).empty(),
+                  "gets nothing through there anyway");
+  if (is_open && action == Action::Heal) return unless(is_isolated(id), "is not cut off");
+  if (action == Action::Restart) return unless(!runs(id), "is running");
+  if (!runs(id)) return "is down";
   if (action == Action::Put)
-    return leads(id) ||
-           (!is_open && std::none_of(all.begin(), all.end(), [&](raft::NodeId one) { return leads(one); }));
-  if (action == Action::Timeout) return !leads(id);
-  return action == Action::Crash ||
-         (action == Action::Heal ? !commands_of(move).empty() : !is_isolated(id));
+    return unless(leads(id) || (!is_open && std::none_of(all.begin(), all.end(),
+                                                         [&](raft::NodeId one) { return leads(one); })),
+                  "is not a leader");
+  if (action == Action::Timeout) return unless(!leads(id), "is a leader");
+  if (action == Action::Heal) return unless(!commands_of(move).empty(), "is not cut off");
+  return unless(action == Action::Crash || !is_isolated(id), "is cut off already");
 }
 
 lab::Moves Board::possible_moves() const {
@@ -157,7 +164,8 @@ void Board::make(const lab::Move& move, ConsequenceTeller* teller) {
 // All messages arrive before the next move, so a drop waits for the next move that sends any. A move may have been made
 // under other rules, and then it may have no effect.
 void Board::make_on_open_board(const lab::Move& move, ConsequenceTeller* teller) {
-  if (!makes_sense(move)) return teller != nullptr ? teller->tell_left_out(move, world()) : void();
+  if (const char* obstacle = obstacle_to(move))
+    return teller != nullptr ? teller->tell_left_out(move, obstacle, world()) : void();
   const bool is_of_network =
       move.action == Action::Isolate || move.action == Action::Heal || move.action == Action::Drop;
   if (move.action == Action::Heal) std::erase(faults_, lab::Move{Action::Isolate, move.server});

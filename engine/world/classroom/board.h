@@ -26,7 +26,7 @@ class Board {
 
   lab::Moves possible_moves() const;
   // Whether the move would do anything, even if the puzzle does not allow it.
-  bool makes_sense(const lab::Move& move) const;
+  bool makes_sense(const lab::Move& move) const { return obstacle_to(move) == nullptr; }
   // Makes the move, and plays what follows. `teller` may be null.
   void make(const lab::Move& move, ConsequenceTeller* teller = nullptr);
 
@@ -35,6 +35,8 @@ class Board {
   bool is_isolated(raft::NodeId id) const;
   bool runs(raft::NodeId id) const { return world().process(id) == sim::ProcessState::Running; }
   bool leads(raft::NodeId id) const;
+  // What follows the name of the move's server in the reason, or null if the move makes sense.
+  const char* obstacle_to(const lab::Move& move) const;
   bool is_in_force(const lab::Move& fault) const;
   std::vector<sim::Command> commands_of(const lab::Move& move) const;
   std::vector<sim::Command> commands_for_faults() const;

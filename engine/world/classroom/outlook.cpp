@@ -1,11 +1,13 @@
 #include "classroom/outlook.h"
 
 #include <algorithm>
+#include <optional>
 
 #include "base/text.h"
 #include "classroom/puzzle_words.h"
 #include "kv/command.h"
 #include "lab/scenario/changeable_rules.h"
+#include "raft/rules.h"
 
 namespace raftarium::classroom {
 namespace {
@@ -35,27 +37,44 @@ raft::EntryId end_of_log(const sim::World& world, raft::NodeId id) {
   return {member.storage().term(last).term, last};
 }
 
-bool has_write(const sim::World& world, raft::NodeId id, const sim::Request& write) {
-  const raft::Index index = write.effect_index();
-  if (index > end_of_log(world, id).index) return false;
+std::optional<raft::Entry> entry_after_restart(const sim::World& world, raft::NodeId id,
+                                               raft::Index index) {
+  if (index > end_of_log(world, id).index) return std::nullopt;
   const member::Member& member = world.member(id);
   const auto found = member.running() ? member.node().entries(index, index + 1, raft::kNoLimit)
                                       : member.storage().entries(index, index + 1, raft::kNoLimit);
-  const auto command = found.entries.empty() ? base::Error{} : kv::decode(found.entries.front().data);
+  return found.entries.empty() ? std::nullopt : std::optional(found.entries.front());
+}
+
+bool has_write(const sim::World& world, raft::NodeId id, const sim::Request& write) {
+  const auto entry = entry_after_restart(world, id, write.effect_index());
+  const auto command = entry ? kv::decode(entry->data) : base::Error{};
   return command && command->key == write.key() && command->value == write.written();
+}
+
+// As "x=1", or empty. Its client may never have been told.
+std::string first_committed_without(const sim::World& world, raft::NodeId id) {
+  for (raft::Index index(1); const auto term = world.checkers().committed_term(index); ++index) {
+    if (const auto own = entry_after_restart(world, id, index); own && own->term == *term) continue;
+    for (const raft::NodeId other : world.members()) {
+      const auto entry = entry_after_restart(world, other, index);
+      const auto command = entry && entry->term == *term ? kv::decode(entry->data) : base::Error{};
+      if (command) return command->key + "=" + command->value;
+    }
+  }
+  return {};
 }
 
 bool finds_up_to_date(const sim::World& world, raft::NodeId voter, raft::NodeId candidate) {
   const raft::EntryId theirs = end_of_log(world, candidate);
   const raft::EntryId own = end_of_log(world, voter);
-  const bool is_up_to_date = theirs.term != own.term ? theirs.term > own.term : theirs.index >= own.index;
   return answer_in_force(world, {.condition = raft::Condition::UpToDate,
                                  .node = voter,
                                  .peer = candidate,
                                  .values = {value_of(theirs.term), value_of(theirs.index),
                                             value_of(own.term), value_of(own.index),
                                             value_of(world.member(voter).status().hard_state.commit)},
-                                 .standard = is_up_to_date ? 1 : 0}) != 0;
+                                 .standard = raft::Rules::is_up_to_date(theirs, own) ? 1 : 0}) != 0;
 }
 
 std::vector<const sim::Request*> confirmed_writes(const sim::World& world) {
@@ -71,11 +90,10 @@ std::string in_short(const sim::Request& write) { return write.key() + "=" + wri
 
 }  // namespace
 
-raft::NodeId Outlook::threat() const {
-  const auto found = std::find_if(servers.begin(), servers.end(),
-                                  [](const Prospect& one) { return one.could_win && !one.lacks.empty(); });
-  return found == servers.end() ? raft::kNone
-                                : raft::NodeId(static_cast<std::uint64_t>(found - servers.begin()) + 1);
+const Prospect* Outlook::threat() const {
+  const auto found =
+      std::find_if(servers.begin(), servers.end(), [](const Prospect& one) { return one.is_threat(); });
+  return found == servers.end() ? nullptr : &*found;
 }
 
 Outlook outlook_of(const sim::World& world) {
@@ -84,7 +102,7 @@ Outlook outlook_of(const sim::World& world) {
   const std::size_t needed = lab::quorum_for(raft::Condition::WinsElection, world.config(), all.size());
   Outlook outlook{writes.empty() ? "" : in_short(*writes.back()), {}};
   for (const raft::NodeId id : all) {
-    Prospect& one = outlook.servers.emplace_back();
+    Prospect& one = outlook.servers.emplace_back(Prospect{id});
     const member::Member& member = world.member(id);
     one.is_down = !member.running();
     one.is_isolated = needed > 1 && std::all_of(all.begin(), all.end(), [&](raft::NodeId other) {
@@ -98,7 +116,8 @@ Outlook outlook_of(const sim::World& world) {
     const auto lacking = std::find_if(writes.begin(), writes.end(), [&](const sim::Request* write) {
       return !has_write(world, id, *write);
     });
-    if (lacking != writes.end()) one.lacks = in_short(**lacking);
+    one.lacks_confirmed = lacking != writes.end();
+    one.lacks = one.lacks_confirmed ? in_short(**lacking) : first_committed_without(world, id);
   }
   return outlook;
 }

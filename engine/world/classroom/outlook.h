@@ -1,5 +1,5 @@
 #pragma once
-// Outlook: who could win an election, and who has the confirmed writes. With Raft's rules, everyone who could win has
+// Outlook: who could win an election, and who has the committed writes. With Raft's rules, everyone who could win has
 // them all. That is Leader Completeness (§5.4.3).
 
 #include <string>
@@ -11,20 +11,25 @@ namespace raftarium::classroom {
 
 // An election here is one in a new term, after all servers have been restarted and reconnected.
 struct Prospect {
+  raft::NodeId server{};
   bool could_win = false;
   bool is_down = false;
   bool is_isolated = false;              // and it needs the votes of others
   bool loses_log = false;                // in the restart that it needs
   std::vector<raft::NodeId> refusing{};  // the voters that find its log behind theirs
-  std::string lacks{};  // the first confirmed write that it does not have, as "x=1"; empty: none
+  // The first confirmed write that it does not have, as "x=1", or else the first committed one. Empty: none.
+  std::string lacks{};
+  bool lacks_confirmed = false;  // a client was told that it is saved
+
+  bool is_threat() const { return could_win && !lacks.empty(); }
 };
 
 struct Outlook {
   std::string confirmed;  // the newest write that a client was told is saved, as "y=2"; empty: none
   std::vector<Prospect> servers;
 
-  // The first server that could win without a confirmed write, or kNone.
-  raft::NodeId threat() const;
+  // The first server that could win without a committed write, or null.
+  const Prospect* threat() const;
 };
 
 // By the rules in force. REQUIRES for all functions here: no log is compacted, and all servers are voters.

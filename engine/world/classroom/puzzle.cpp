@@ -113,21 +113,24 @@ void add_step(Attack& attack, Consequence told) {
                                   .details = attack.variant.steps.back().details});
 }
 
-// Returns the rules that have acted.
-lab::SheetRules add_consequences(Attack& attack, Board& board, const lab::Move& move, bool is_open) {
+// Returns the caption that stays until the next move: the last one, with all rules that have acted, and after the loss
+// of entries if there was one.
+Consequence add_consequences(Attack& attack, Board& board, const lab::Move& move, bool is_open) {
   ConsequenceTeller teller(board.world(), attack.variant.hidden, is_open);
   board.make(move, &teller);
   std::vector<Consequence> told = teller.told();
+  Consequence summary{board.world().now_us(), {}, {}};
+  for (const Consequence& one : told) {
+    summary.rules.bits |= one.rules.bits;
+    if (!one.erasure.empty()) summary.says = &one == &told.back() ? "" : one.erasure + ' ';
+  }
   if (told.size() > kMaxCaptionsOfMove) {
     told.erase(told.begin() + kMaxCaptionsOfMove - 1, told.end() - 1);
     told.back().says.insert(0, "Later: ");
   }
-  lab::SheetRules rules;
-  for (Consequence& one : told) {
-    rules.bits |= one.rules.bits;
-    add_step(attack, std::move(one));
-  }
-  return rules;
+  summary.says += told.back().says;
+  for (Consequence& one : told) add_step(attack, std::move(one));
+  return summary;
 }
 
 }  // namespace
@@ -160,7 +163,7 @@ base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& mo
                                     board.world().members().size(), " servers, got ", move.label(names))};
     attack.moves.push_back(move);
     attack.first_steps.push_back(steps.size());
-    const lab::SheetRules rules = add_consequences(attack, board, move, puzzle.is_open());
+    Consequence summary = add_consequences(attack, board, move, puzzle.is_open());
     if (board.has_won() && puzzle.is_open()) {
       const std::size_t first = steps.size();
       for (const lab::Move& more : moves_to_loss(board)) add_consequences(attack, board, more, true);
@@ -170,12 +173,12 @@ base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& mo
     } else if (puzzle.goal && board.has_won()) {
       add_step(attack, {board.world().now_us(), puzzle.goal->says, steps.back().points});
     } else if (!board.possible_moves().empty()) {
-      add_step(attack, {board.world().now_us(), steps.back().says, {}, rules});
+      add_step(attack, std::move(summary));
     }
   }
   append_actions(attack.run.scenario, board);
   append_actions(*attack.variant.scenario, board);
-  if (puzzle.is_open()) attack.run.events += board.events();
+  attack.run.events += board.events();
   attack.next = board.possible_moves();
   attack.wins = attack.variant.harms = board.has_won();
   attack.is_too_long = board.is_too_long();

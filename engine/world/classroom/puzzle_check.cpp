@@ -69,7 +69,7 @@ class PuzzleCheck {
     if (!solved) return fail("solution: " + solved.error().message);
     const lab::Timeline end = solved->run.at_step(solved->run.ends.size() - 1);
     const sim::World& world = end.world();
-    budget_.spend(solved->run.events + 2 * world.steps());
+    budget_.spend(solved->run.events + world.steps());
     const std::string& wanted = goal().text();
     check_servers("goal.when", goal(), world, problems_);
     for (std::size_t i = 0; i < puzzle().advice.size(); ++i)

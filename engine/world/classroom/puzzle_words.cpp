@@ -118,9 +118,12 @@ void ConsequenceTeller::tell(const sim::World& world, std::string first,
     compare_logs(raft::NodeId(i + 1), seen_.servers[i], now.servers[i]);
   }
   const auto say = [&](const std::string& sentence) { first += (first.empty() ? "" : " ") + sentence; };
+  std::string erasure;
   for (const Clause& clause : std::exchange(clauses_, {})) {
-    say(base::text(subjects_of(world, clause.points), ' ', clause.verb,
-                   clause.points.size() == 1 ? "s" : "", clause.rest, '.'));
+    const std::string sentence = base::text(subjects_of(world, clause.points), ' ', clause.verb,
+                                            clause.points.size() == 1 ? "s" : "", clause.rest, '.');
+    say(sentence);
+    if (clause.verb == "replace" || clause.verb == "delete") erasure = sentence;
     points.insert(points.end(), clause.points.begin(), clause.points.end());
   }
   for (std::size_t i = 0; i < seen_.requests.size(); ++i) {
@@ -133,7 +136,8 @@ void ConsequenceTeller::tell(const sim::World& world, std::string first,
   }
   seen_ = std::move(now);
   if (!first.empty())
-    told_.push_back({world.now_us(), std::move(first), std::move(points), std::exchange(rules_, {})});
+    told_.push_back({world.now_us(), std::move(first), std::move(points), std::exchange(rules_, {}),
+                     std::move(erasure)});
 }
 
 void ConsequenceTeller::tell_move(const lab::Move& move, const sim::World& world) {
@@ -163,10 +167,11 @@ void ConsequenceTeller::tell_move(const lab::Move& move, const sim::World& world
   tell(world, std::move(says), {{move.server}});
 }
 
-void ConsequenceTeller::tell_left_out(const lab::Move& move, const sim::World& world) {
+void ConsequenceTeller::tell_left_out(const lab::Move& move, const char* obstacle,
+                                      const sim::World& world) {
   tell(world,
-       base::text("The move “", move.label(world.config().names),
-                  "” is not possible now, so it is left out."),
+       base::text("The move “", move.label(world.config().names), "” is left out, because ",
+                  world.name(move.server), ' ', obstacle, '.'),
        {});
 }
 

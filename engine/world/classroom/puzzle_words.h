@@ -16,6 +16,7 @@ struct Consequence {
   std::string says;
   std::vector<lab::StepPoint> points;
   lab::SheetRules rules{};  // that act
+  std::string erasure{};    // the sentence of `says` in which a server loses entries, or empty
 };
 
 // Compares the world before and after each instant, and words what has changed.
@@ -26,7 +27,7 @@ class ConsequenceTeller {
 
   // Call it right after the move. It always adds a consequence.
   void tell_move(const lab::Move& move, const sim::World& world);
-  void tell_left_out(const lab::Move& move, const sim::World& world);
+  void tell_left_out(const lab::Move& move, const char* obstacle, const sim::World& world);
   // Plays the run up to this time, before which nothing is due.
   void play_instant(lab::Run& run, sim::TimeUs time_us);
   const std::vector<Consequence>& told() const { return told_; }

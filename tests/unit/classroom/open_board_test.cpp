@@ -119,19 +119,36 @@ TEST_SUITE("the open board") {
           EXPECT_MESSAGE(prospect.could_win == wins_played_election(world, id), world.name(id));
           losers += prospect.could_win ? 0 : 1;
         }
-        threats += outlook.threat() != raft::kNone ? 1 : 0;
-        if (!off) EXPECT((!attack.wins && outlook.threat() == raft::kNone));
+        threats += outlook.threat() != nullptr ? 1 : 0;
+        if (!off) EXPECT((!attack.wins && outlook.threat() == nullptr));
       });
     }
     EXPECT((losers > 0 && threats > 0));
   }
 
   TEST_CASE("the stage can warn before the move that wins") {
-    const auto threat = [](const char* off) {
-      return outlook_of(world_after(on_board("isolate.S2-put.S1", off))).threat();
+    const auto outlook = [](const char* off) {
+      return outlook_of(world_after(on_board("isolate.S2-put.S1", off)));
     };
-    EXPECT(threat("") == raft::kNone);
-    EXPECT(threat("invent-better-log") == raft::NodeId(2));
+    EXPECT(outlook("").threat() == nullptr);
+    EXPECT(outlook("invent-better-log").threat()->server == raft::NodeId(2));
+  }
+
+  TEST_CASE("it also warns about a committed write whose client was never told") {
+    const std::string moves =
+        "isolate.S1-put.S1-crash.S1-restart.S1-timeout.S2-isolate.S2-put.S2-heal.S1-timeout.S1-timeout.S1";
+    const Outlook outlook = outlook_of(world_after(on_board(moves, "invent-own-term")));
+    EXPECT(outlook.confirmed.empty());
+    REQUIRE(outlook.threat() != nullptr);
+    EXPECT((outlook.threat()->lacks == "x=1" && !outlook.threat()->lacks_confirmed));
+    EXPECT(outlook_of(world_after(on_board(moves))).threat() == nullptr);
+  }
+
+  TEST_CASE("the caption that stays after a move tells of an overwrite, and of why a move is left out") {
+    const auto last_caption = [](const char* moves) { return on_board(moves).variant.steps.back().says; };
+    EXPECT(last_caption("isolate.S1-put.S1-timeout.S2-heal.S1-put.S2") ==
+           "S1 replaces x = 1 with y = 2. The client is told that y = 2 is saved.");
+    EXPECT(last_caption("put.S2") == "The move “Write at S2” is left out, because S2 is not a leader.");
   }
 
   TEST_CASE("a win names the write, and later moves are dropped") {
