@@ -48,7 +48,11 @@ int weigh_next_step(lab::Run& run, const lab::Journal& journal) {
         (rule == raft::Rule::ReadConfirm && !one.decision.taken) || rule == raft::Rule::JointQuorum;
     if (!one.decision.ruling && !repeats) most = std::max(most, lab::weight_of(one.decision));
   }
-  return world.mistakes().empty() ? static_cast<int>(most) : kOfMistake;
+  // Of several restarts in one instant, the one with a repair says most.
+  const bool repairs =
+      std::any_of(world.events().begin(), world.events().end(),
+                  [](const sim::Event& event) { return event.kind == sim::Event::Kind::Recovered; });
+  return world.mistakes().empty() && !repairs ? static_cast<int>(most) : kOfMistake;
 }
 
 // It plays a copy, so a failed search does not extend the branch.

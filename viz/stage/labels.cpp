@@ -77,6 +77,10 @@ void lay_out_corner_labels(Stage& stage) {
               {"partition", Priority::Count}, at_foot);
     stage.labels.back().annotated = Annotation::Target{Annotated::Partition};
   }
+  if (const DecisionMark* step = stage.decision;
+      step != nullptr && step->is_current && step->server == raft::kNone && !step->gist.tag.empty())
+    add_label(stage, {"network.label", 0, ui.semibold(stage.small, theme.text), Words(step->gist.tag)},
+              {"network", Priority::Corner}, at_foot);
   const auto counts_both = [](const CalloutPanel& panel) {
     return panel.rows.front().tally.old_voters.any();
   };

@@ -26,6 +26,15 @@ Words term_in_words(const Stage& stage, const MemberView& member, bool with_chan
          digits(term.value());
 }
 
+bool has_crashed_after_leading(const Frame& frame, const MemberView& member) {
+  const raft::HardState& state = member.status.hard_state;
+  return member.process == Process::Crashed && state.vote == member.id &&
+         std::any_of(frame.marks.begin(), frame.marks.end(), [&](const lab::Mark& mark) {
+           return mark.kind == lab::Mark::Kind::Leader && mark.node == member.id &&
+                  mark.term == state.term && mark.event <= frame.event;
+         });
+}
+
 // On a small stage, harm that has found no place takes that of the role and the term, or the end of the row.
 bool draw_harm_in_words(const Stage& stage, std::size_t i) {
   const auto is_dropped = [&](const CalloutPanel& panel) {
@@ -62,9 +71,13 @@ void draw_state_words(const Stage& stage, std::size_t i) {
     term = "term stays " + digits(member.status.hard_state.term.value());
     ui.region("asking." + digits(member.id.value()), box);
   }
+  const bool has_two_lines = box.h >= 2.2F * stage.font;
+  if (!term.empty() && has_crashed_after_leading(stage.frame, member) &&
+      text_width(ui.regular(stage.small, 0), (has_two_lines ? "led " : role + ", led ") + term) <= box.w)
+    term.insert(0, "led ");
   const Rgb color = member.process == Process::Crashed ? theme.bad : theme.text;
   ui.region("note." + digits(member.id.value()), box);
-  if (box.h >= 2.2F * stage.font) {
+  if (has_two_lines) {
     if (const sim::Sites* sites = sites_in(stage.frame))
       term += Words(", ") + sites->table().names[sites->of(member.id)];
     const Pen upper =

@@ -119,6 +119,62 @@ TEST_SUITE("stage") {
     screen.expect_details({"from its disk: currentTerm 1", "votedFor"});
   }
 
+  TEST_CASE(
+      "the picture alone shows a deposed leader, a transfer that is given up, a wiped disk and a heal") {
+    for (const std::string arrangement : {"ring", "rows"}) {
+      CAPTURE(arrangement);
+      StageScreen screen(R"({"raftarium": 8, "title": "Tags", "duration": "5s",
+        "cluster": {"members": 3, "dialect": "paper", "election_timeout": "2s", "heartbeat": "500ms"},
+        "actions": [{"at": "10ms", "do": "timeout", "node": "S1"}, {"at": "200ms", "do": "timeout", "node": "S2"},
+                    {"at": "400ms", "do": "crash", "node": "S2"}, {"at": "500ms", "do": "wipe", "node": "S2"},
+                    {"at": "600ms", "do": "restart", "node": "S2"}, {"at": "610ms", "do": "isolate", "node": "S2"},
+                    {"at": "700ms", "do": "timeout", "node": "S3"},
+                    {"at": "900ms", "do": "transfer", "from": "S3", "to": "S2"}, {"at": "4s", "do": "heal_all"}]})",
+                         arrangement);
+      screen.go_to(200'000);
+      screen.step_to("S1 gets S2's RequestVote");
+      screen.expect_in("stage", {"steps down"});
+      screen.go_to(450'000);
+      screen.expect_in("note.2", {"crashed", "led term 2"});
+      screen.go_to(600'000);
+      screen.expect_in("stage", {"disk is empty"});
+      screen.step_to("gives up handing over");
+      screen.expect_in("stage", {"gives up the transfer"});
+      screen.go_to(4'000'000);
+      screen.expect_in("network.label", {"network healed"});
+    }
+  }
+
+  TEST_CASE("of two restarts in one instant, a pause shows the one that repairs its log") {
+    StageScreen screen(
+        R"({"raftarium": 8, "title": "Two restarts", "seed": 3, "duration": "2s", "cluster": {"members": 3},
+      "actions": [{"at": "10ms", "do": "timeout", "node": "S1"}, {"at": "400ms", "do": "tear_write", "node": "S3"},
+                  {"at": "500ms", "do": "put", "key": "x", "value": "1"}, {"at": "900ms", "do": "crash", "node": "S2"},
+                  {"at": "1s", "do": "restart", "node": "S3"}, {"at": "1s", "do": "restart", "node": "S2"}]})",
+        "ring");
+    screen.go_to(1'000'000);
+    screen.expect_in("caption.what", {"S3 cuts the torn tail"});
+  }
+
+  TEST_CASE("a pause at the time of a stall tells of the stall, and not of the step before it") {
+    StageScreen screen(R"({"raftarium": 8, "title": "An old entry", "duration": "1.5s",
+      "cluster": {"members": 3, "dialect": "paper"},
+      "actions": [{"at": "10ms", "do": "timeout", "node": "S1"}, {"at": "99ms", "do": "cut", "from": "S2", "to": "S1"},
+                  {"at": "99ms", "do": "cut", "from": "S3", "to": "S1"},
+                  {"at": "100ms", "do": "put", "key": "x", "value": "1", "through": "S1"},
+                  {"at": "150ms", "do": "isolate", "node": "S1"}, {"at": "160ms", "do": "timeout", "node": "S2"}]})",
+                       "ring");
+    screen.go_to(screen.app().workbench().timeline().scenario().duration_us);
+    const auto& story = screen.app().workbench().timeline().folded_story();
+    const auto stall = std::find_if(story.begin(), story.end(), [](const lab::StoryLine& line) {
+      return line.what.find("has committed nothing") != std::string::npos;
+    });
+    REQUIRE(stall != story.end());
+    screen.go_to(stall->time_us + 500);
+    screen.expect_in("caption.what", {"has committed nothing"});
+    EXPECT_FALSE(screen.has("stage.decision"));
+  }
+
   TEST_CASE("a voter says that it ignores a candidate only until it follows that one") {
     StageScreen screen(R"({"raftarium": 8, "title": "Ignored", "duration": "1s",
       "cluster": {"members": 3, "check_quorum": true, "pre_vote": true, "election_timeout": "2s", "heartbeat": "500ms"},

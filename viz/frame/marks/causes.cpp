@@ -86,10 +86,11 @@ const char* tag_of_action(const sim::Command& command) {
   using Kind = sim::Command::Kind;
   const Kind kind = command.kind;
   if (kind == Kind::Crash && command.unsynced == member::Unsynced::Torn) return "loses power";
-  return kind == Kind::Crash    ? "has just crashed"
-         : kind == Kind::Pause  ? "has just paused"
-         : kind == Kind::Resume ? "resumes"
-                                : "";
+  return kind == Kind::Crash     ? "has just crashed"
+         : kind == Kind::Pause   ? "has just paused"
+         : kind == Kind::Resume  ? "resumes"
+         : kind == Kind::HealAll ? "network healed"
+                                 : "";
 }
 
 // A message that the user drops is shown like any other that is lost.
@@ -123,7 +124,8 @@ void describe_restart(const ReplayedStep& step, DecisionMark& mark) {
   add_field(mark, "log", last.is_zero() ? "empty" : base::text("through ", last));
   if (!state.commit.is_zero()) add_field(mark, "commitIndex", state.commit);
   mark.has_restarted = mark.turns_on_vote = true;
-  mark.gist.tag = "restarts";
+  const bool is_blank = member.storage().is_blank() && !step.after.bends_rules();
+  mark.gist.tag = is_blank ? "restarts: disk is empty" : "restarts";
   if (step.find(sim::Event::Kind::Recovered) != nullptr)
     mark.side_effects.push_back({"It has repaired its log."});  // the story says how
 }

@@ -164,7 +164,10 @@ std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline)
   const std::shared_ptr<DecisionMark> mark = mark_step(timeline, start, chosen.number);
   if (mark == nullptr) return nullptr;
   mark->is_stepped_to = false;
-  mark->is_routine = chosen.weight == 0;
+  // A stall is told between two steps, and is newer than the step before it.
+  const std::span<const lab::StoryLine> told = timeline.story(1);
+  mark->is_routine = chosen.weight == 0 || (!told.empty() && told.back().topic == lab::Topic::Stall &&
+                                            told.back().time_us > mark->time_us);
   mark->is_current = mark->event == last || mark->time_us == timeline.now_us();
   return mark;
 }

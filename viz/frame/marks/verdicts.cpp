@@ -166,6 +166,9 @@ void refine(const ReplayedStep& step, const raft::Decision& decision, const Deci
                {},
                "skips the duplicate"};
       break;
+    case raft::Rule::AbortTransfer:
+      one.tag = "gives up the transfer";
+      break;
     case raft::Rule::SnapshotCovered:
       one.tag = "keeps its log";
       break;
@@ -374,7 +377,9 @@ void add_verdict(const ReplayedStep& step, DecisionMark& mark) {
     const bool is_action = first_of_server == 1 && gist - 1 == all.begin();
     mark.gist.why = is_action ? all.front().what : (gist - 1)->why;
   }
-  if (mark.gist.tag.empty()) mark.gist.tag = tag_of_new_role(step, mark);
+  if (const std::string role = tag_of_new_role(step, mark);
+      mark.gist.tag.empty() || (has_led(mark) && !role.empty()))
+    mark.gist.tag = role + (mark.gist.tag.empty() ? "" : ", ") + mark.gist.tag;
   for (auto one = all.begin(); one != all.end(); ++one) {
     if (one != gist) mark.side_effects.push_back(*one);
   }
