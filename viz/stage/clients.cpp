@@ -81,13 +81,6 @@ ClientWords words_of_box(const Stage& stage, const RequestView* request) {
   return {"Client: done", what};
 }
 
-// Without its buttons.
-Rect box_of_client(const Stage& stage) {
-  Rect box = stage.client;
-  box.cut_right(kClientButton * box.h / kTouchTarget * static_cast<float>(count_client_buttons(stage)));
-  return box;
-}
-
 void press_client_buttons(const Stage& stage, CommandSink& commands) {
   const int buttons = count_client_buttons(stage);
   Rect rest = stage.client;
@@ -151,6 +144,12 @@ Vec2 place_of_request(const Stage& stage, std::size_t member) {
 }
 
 }  // namespace
+
+Rect box_of_client(const Stage& stage) {
+  Rect box = stage.client;
+  box.cut_right(kClientButton * box.h / kTouchTarget * static_cast<float>(count_client_buttons(stage)));
+  return box;
+}
 
 // Without a read's mode or a write's token.
 Words request_in_short(const RequestView& request) {
@@ -255,7 +254,7 @@ void lay_out_travelling_request(Stage& stage) {
   const bool is_reply = request->status == sim::RequestState::Committed;
   const std::size_t server = stage.index_of(request->node);
   if (server >= stage.at.size() || is_reply != (focus->kind == Focus::Kind::Reply) ||
-      (!is_reply && (!request->open || share >= 1)))
+      (!is_reply && !request->open) || (share >= 1 && (!is_reply || focus->time_us != stage.frame.time_us)))
     return;
   const Curve& way = stage.route_from_client(server).curve;
   const Curve curve = is_reply ? way.reversed() : way;
@@ -288,6 +287,7 @@ void draw_travelling_request(const Stage& stage) {
   const Theme& theme = ui.theme();
   const auto& [curve, label, is_reply, box] = *stage.travelling;
   draw_stage_line(stage, curve.points(), {ink(theme.text), 2, 11 * stage.scale()});
+  if (is_reply) ui.region("client.reply_arrow", box_around(curve.at(1), {8, 8}));
   if (box.empty()) return;
   fill(ui.list(), box, ink(is_reply ? theme.panel : theme.text), box.h / 2);
   outline(ui.list(), box, ink(theme.text), box.h / 2, 1.5F);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 #include "viz/frame/health.h"
 #include "viz/stage/parts.h"
@@ -35,8 +36,10 @@ Sign server_sign(const char* name) {
 template <bool kKnown, bool kStays, auto kDraw = draw_cell>
 Sign cell_sign(const char* name) {
   return {name, SignGroup::Entries, [](Ui& ui, Vec2 at) {
-            kDraw(ui, {.term = kSampleTerm, .index = {}, .text = {}, .committed = kKnown, .stays = kStays},
-                  box_around(at, {20, 20}), type::kSmall);
+            EntryView sample{
+                .term = kSampleTerm, .index = {}, .text = {}, .committed = kKnown, .stays = kStays};
+            sample.shows_term = false;
+            kDraw(ui, sample, box_around(at, {20, 20}), type::kSmall);
           }};
 }
 
@@ -136,6 +139,24 @@ void draw_all_signs(Selection& selection, Ui& ui) {
 
 float signs_height(const Ui& ui, float width) {
   return flow(ui, {}, width, [](const Sign&, Vec2) {});
+}
+
+void draw_entry_signs(Ui& ui, const Rect& row) {
+  constexpr std::ptrdiff_t kUsual = 3;
+  const Pen pen = ui.regular(type::kSmall, ui.theme().muted);
+  const Sign* first = &*std::find_if(kSigns.begin(), kSigns.end(),
+                                     [](const Sign& sign) { return sign.group == SignGroup::Entries; });
+  float width = 0;
+  for (const Sign& sign : std::span(first, kUsual))
+    width += kToName + text_width(pen, sign.name) + kToNextSign;
+  if (width > row.w) return;
+  Vec2 at{row.right() - width + 10, row.center().y};
+  ui.region("entry_signs", {at.x - 10, row.y, width, row.h});
+  for (const Sign& sign : std::span(first, kUsual)) {
+    sign.draw(ui, at);
+    draw_text(ui.list(), pen, at + Vec2{kToName, 0}, sign.name);
+    at.x += kToName + text_width(pen, sign.name) + kToNextSign;
+  }
 }
 
 void draw_signs(Ui& ui, const Rect& area) {

@@ -63,6 +63,11 @@ Curve route_in_ring(const Stage& stage, Vec2 from, Vec2 to, float leave) {
   return route_from_below(stage, to, reach).value_or(straight);
 }
 
+// At the clients' own box, unless the line would then cross their buttons.
+Vec2 start_at_client(const Stage& stage, Vec2 to) {
+  return nearest_in(to.y > stage.client.bottom() + stage.radius ? box_of_client(stage) : stage.client, to);
+}
+
 // All arcs lie to the left of the servers. Longer ways and ways down take the outer ones.
 Curve route_in_rows(const Stage& stage, std::size_t from, std::size_t to) {
   const float reach = stage.radius * kServerReach + 1;
@@ -94,7 +99,7 @@ float where_cut(const Stage& stage, const Curve& curve) {
 void draw_links_near_pointer(const Stage& stage) {
   const Vec2 pointer = vec(ImGui::GetIO().MousePos);
   if (stage.frame.read_only || is_touched() || !has_pointer() || stage.ui.popup_is_open() ||
-      !stage.offers.empty())
+      !stage.offers.empty() || stage.selection.guide.moves)
     return;
   const auto near = std::find_if(stage.at.begin(), stage.at.end(), [&](Vec2 at) {
     return length(pointer - at) < outer_radius(stage.radius) + 26;
@@ -151,7 +156,7 @@ void find_routes(const Stage& stage) {
       route.curve =
           stage.rows ? route_in_rows(stage, from, to)
           : from == count
-              ? route_in_ring(stage, nearest_in(stage.client, stage.at[to]), stage.at[to], 0)
+              ? route_in_ring(stage, start_at_client(stage, stage.at[to]), stage.at[to], 0)
               : route_in_ring(stage, stage.at[from], stage.at[to], stage.radius * kServerReach + 1);
       route.cut_at = from < count && stage.island[from] != stage.island[to] ? where_cut(stage, route.curve)
                                                                             : kNearSender;

@@ -100,6 +100,9 @@ void draw_logs_beside(const Stage& logs) {
   if (logs.matrix.last < logs.matrix.first && !logs.shows_disks)
     draw_text(ui.list(), ui.regular(logs.small, ui.theme().muted), logs.matrix.clip.center(),
               "The logs are empty until a client writes.", Align::Center);
+  // With all controls or with disks, buttons take this place.
+  if (logs.matrix.last >= logs.matrix.first && logs.selection.guide.has_few_controls && !logs.shows_disks)
+    draw_entry_signs(ui, {area.x + 70, area.y + 14, area.w - 78, 24});
   draw_rows(logs);
   draw_missing_entries(logs);
   draw_row_servers(logs);

@@ -382,6 +382,7 @@ void lay_out_travelling_request(Stage& stage);  // REQUIRES: the labels are plac
 void draw_travelling_request(const Stage& stage);
 // The right part of `client` holds these. A small stage has only Read, because the box itself writes.
 int count_client_buttons(const Stage& stage);
+Rect box_of_client(const Stage& stage);     // without its buttons
 inline constexpr float kClientButton = 48;  // px of width, with its gap
 Item client_item(const Stage& stage, CommandSink& commands);
 bool shows_client(const Stage& stage);

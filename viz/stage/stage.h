@@ -59,6 +59,8 @@ void choose_request(const RequestView& request, Selection& selection);
 // All signs of the stage with their names, in rows.
 float signs_height(const Ui&, float width);
 void draw_signs(Ui&, const Rect& area);
+// Only the three usual looks of an entry, at the right end of the row. Draws nothing if they do not fit.
+void draw_entry_signs(Ui&, const Rect& row);
 // The same as a pop-up, for a stage without enough room.
 void draw_all_signs(Selection&, Ui&);
 

@@ -187,6 +187,19 @@ TEST_SUITE("first sight") {
     }
   }
 
+  TEST_CASE("the logs name the looks of an entry, and a reply's arrow ends with its event") {
+    FreePlayer visitor;
+    EXPECT_FALSE(visitor.has("entry_signs"));
+    visitor.click("stage.write");
+    visitor.expect_caption("is acknowledged");
+    EXPECT(visitor.words_in("entry_signs") ==
+           "not committed\ncommitted\ncommitted, and its server knows\n");
+    EXPECT(visitor.has("client.reply_arrow"));
+    const std::int64_t time_us = visitor.frame().time_us;
+    visitor.seconds_until([&] { return visitor.frame().time_us > time_us; });
+    EXPECT_FALSE(visitor.has("client.reply_arrow"));
+  }
+
   TEST_CASE("a phone's ring has brief cells") {
     FreePlayer visitor({390, 664});
     visitor.click("stage.write");
@@ -265,6 +278,14 @@ TEST_SUITE("first sight") {
       REQUIRE_MESSAGE(visitor.seconds_until(is_next, 60) < 60, std::string(mechanism.control));
       visitor.click(mechanism.control);
     }
+  }
+
+  TEST_CASE("a narrow window has the next mechanism beside the list of all five") {
+    FreePlayer visitor({900, 700});
+    visitor.click("see");
+    visitor.click("see.see.torn_write");
+    EXPECT(visitor.seconds_until([&] { return visitor.has("see.snapshot"); }, 60) < 60);
+    EXPECT((visitor.has("see") && !visitor.has("see.pre_vote")));
   }
 
   TEST_CASE("a suggestion or a request closes the bar at a server") {

@@ -43,23 +43,26 @@ void draw_suggestions(const DockRoom& room) {
     }
     row.cut_left(kSuggestionGap);
   }
+  const Mechanism* next = chrome.playing && !chrome.card ? next_mechanism(frame, chrome.scenario) : nullptr;
   float needed = 60;
   for (const Mechanism& one : kMechanisms) needed += ui.button_width(one.label) + kSuggestionGap;
-  if (needed > row.w) {
+  const bool has_all = needed <= row.w;
+  if (has_all) {
+    row.cut_left(20);
+    draw_row_title(ui, row, "See");
+  } else {
     if (draw_picker(ui, row.cut_left(std::min(row.w, 88.0F)), "see", "See", "",
                     "One of five mechanisms at work."))
       selection.open_popup = "see";
-    return ui.call("See a mechanism");
+    ui.call("See a mechanism");
+    row.cut_left(kSuggestionGap);
   }
-  row.cut_left(20);
-  draw_row_title(ui, row, "See");
-  const Mechanism* next = chrome.playing && !chrome.card ? next_mechanism(frame, chrome.scenario) : nullptr;
   for (const Mechanism& one : kMechanisms) {
-    const Control& control = control_named(one.control);
+    if (!has_all && (&one != next || ui.button_width(one.label) > row.w)) continue;
     if (ui.button(row.cut_left(ui.button_width(one.label)),
                   {one.control, one.label, one.point, "", Icon::None,
                    &one == next ? Button::Style::Primary : Button::Style::Plain}))
-      perform(control, frame, selection, commands);
+      perform(control_named(one.control), frame, selection, commands);
     ui.call(one.command);
     row.cut_left(kSuggestionGap);
   }
