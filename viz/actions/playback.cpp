@@ -34,7 +34,7 @@ void Playback::slow_down(std::int64_t left_us, double least_s) {
   while (speed_ > 0 && kSpeeds[static_cast<std::size_t>(speed_)].factor > allowed) --speed_;
 }
 
-void Playback::aim_at(const lab::Timeline& timeline, std::int64_t stop_us, double most_s) {
+void Playback::aim_at(const lab::Timeline& timeline, std::int64_t stop_us, double most_s, double least_s) {
   constexpr double kTrialFrameS = 0.1;
   constexpr int kMaxTrialFrames = 600;
   if (speed_ != kAutoSpeed || (aim_ && aim_->stop_us == stop_us)) return;
@@ -45,7 +45,8 @@ void Playback::aim_at(const lab::Timeline& timeline, std::int64_t stop_us, doubl
     copy.run_until(std::min<std::int64_t>(
         stop_us, copy.now_us() + std::llround(trial.advance(copy, kTrialFrameS, stop_us))));
   auto_ = {};
-  aim_ = Aim{stop_us, std::max(1.0, frames * kTrialFrameS / most_s), most_s};
+  const double trial_s = std::max(1, frames) * kTrialFrameS;
+  aim_ = Aim{stop_us, trial_s / std::clamp(trial_s, least_s, most_s), most_s};
 }
 
 std::int64_t Playback::advance(double real_s, const lab::Timeline* timeline, std::int64_t stop_us,

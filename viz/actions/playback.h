@@ -58,8 +58,9 @@ class Playback {
   // Decreases it until they take at least `least_s`.
   void slow_down(std::int64_t left_us, double least_s);
 
-  // Until the next pause, automatic speed hurries as much as it must to reach `stop_us` within `most_s` seconds.
-  void aim_at(const lab::Timeline& timeline, std::int64_t stop_us, double most_s);
+  // Until the next pause, automatic speed hurries as much as it must to reach `stop_us` within `most_s` seconds,
+  // or slows down to take `least_s`.
+  void aim_at(const lab::Timeline& timeline, std::int64_t stop_us, double most_s, double least_s = 0);
   void drop_aim() { aim_.reset(); }
 
   // Slow motion: for the next two real seconds time runs at a tenth of its speed.

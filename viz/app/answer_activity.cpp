@@ -97,6 +97,9 @@ void AnswerActivity::approach(Arrival arrival) {
     return enter(Phase::Ready);
   }
   if (!position().step) played_->position.step = classroom::first_stop(spec(), stop().variant).step;
+  // Already while its last step plays, because a reload goes to that step's end.
+  if (is_round() && scene_of(*played_, false) == RoundScene::Question && stop().variant != spec().usual)
+    played_->position.tried.insert(stop().variant);
   played_->check_invariants();
   if (arrival == Arrival::AtOnce) {
     classroom::seek_step_end(timeline(), target());
@@ -116,6 +119,12 @@ void AnswerActivity::skip_to(std::size_t step) {
 double AnswerActivity::longest_step_s() const {
   constexpr double kConsequenceS = 1.2;
   return scene() == RoundScene::Consequences ? kConsequenceS : kLongestStepS;
+}
+
+// Automatic speed passes quickly over a wait, but in a round the wait may be the point, as when timers race.
+double AnswerActivity::shortest_step_s() const {
+  constexpr double kRoundStepS = 2;
+  return scene() == RoundScene::Step ? kRoundStepS : 0;
 }
 
 // A remote cannot move a slider.
@@ -169,7 +178,8 @@ Card AnswerActivity::make_card() const {
                     [&](const lab::Action& action) { return action.at_us > since().time_us; });
     card.verdict =
         has_script ? "The steps no longer describe it, but their scripted faults and requests still happen."
-                   : "The steps no longer describe it. Keep playing, or go back.";
+        : is_round() ? "The steps no longer describe it. Time runs for a second after each action."
+                     : "The steps no longer describe it. Keep playing, or go back.";
     card.button = "Back to the steps";
   } else if (played_) {
     card.step = step();
@@ -288,9 +298,10 @@ void AnswerActivity::choose(std::size_t number) {
 }
 
 void AnswerActivity::acted(const sim::Command& /*command*/, bool /*on_new_branch*/) {
-  if (!played_ || phase() == Phase::Detour) return;
+  if (!played_ || (phase() == Phase::Detour && !is_round())) return;
   bench().playback().play();  // so that the reader sees what follows
   enter(Phase::Detour);
+  pace_detour(true);
 }
 
 void AnswerActivity::reverted() {
@@ -304,6 +315,7 @@ void AnswerActivity::watch_user() {
 void AnswerActivity::begin_picture(double real_s) {
   watch_user();
   if (scene() == RoundScene::Consequences && phase() == Phase::Stopped) play_consequences(real_s);
+  pace_detour(!bench().playback().playing());
   if (phase() == Phase::Over && bench().playback().playing()) {
     bench().playback().pause();
     // Play replays the run, but in a puzzle that button gives a hint, and a search is shown at the run's end.

@@ -84,6 +84,7 @@ class AnswerActivity final : public StepPlayer {
   classroom::AnswerStop stop() const { return played_->stop(); }
   classroom::StepEnd target() const override { return played_->run.ends[stop().step]; }
   double longest_step_s() const override;
+  double shortest_step_s() const override;
   classroom::NextMove next_move() const;
   // Stays, and says why, if a teacher's run cannot be played.
   void go(classroom::AnswerPosition to, Arrival arrival);
@@ -105,6 +106,7 @@ class AnswerActivity final : public StepPlayer {
   void go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from);
   void show_solution();
   void play_consequences(double real_s);
+  void pace_detour(bool starts_anew);
   void show_promise();
 
   StudentWork& work_;
@@ -119,6 +121,7 @@ class AnswerActivity final : public StepPlayer {
   std::size_t hints_seen_ = 0;
   double unread_s_ = 0;      // of the present caption
   bool is_holding_ = false;  // that caption, until the reader presses Play again
+  std::int64_t detour_stop_us_ = 0;
   std::optional<std::string> search_progress_;
   std::optional<lab::RuleVerdict> verdict_;
 };

@@ -203,8 +203,6 @@ void AnswerActivity::arrive_in_round() {
   constexpr double kGlanceS = 0.6;
   constexpr double kLettersPerS = 30;
   if (card_.is_solved) work_.note_solved(card_);
-  if (scene_of(*played_, false) == RoundScene::Question && stop().variant != spec().usual)
-    played_->position.tried.insert(stop().variant);
   const std::vector<classroom::PlayedAnswer::Option> options = played_->options();
   highlighted_ = 0;
   while (highlighted_ + 1 < options.size() && options[highlighted_].has_failed) ++highlighted_;
@@ -252,6 +250,13 @@ void AnswerActivity::play_consequences(double real_s) {
   const std::vector<std::size_t>& firsts = played_->attack->first_steps;
   const bool is_move = std::binary_search(firsts.begin(), firsts.end(), step() + 1);
   go(classroom::AnswerStop{spec().usual, step() + 1}, is_move ? Arrival::AtOnce : Arrival::Plays);
+}
+
+// A round has no button to pause, so after an action outside of the turn, time stops by itself.
+void AnswerActivity::pace_detour(bool starts_anew) {
+  constexpr std::int64_t kDetourUs = 1'000'000;
+  if (starts_anew || phase() != Phase::Detour) detour_stop_us_ = timeline().now_us() + kDetourUs;
+  if (is_round() && timeline().now_us() >= detour_stop_us_) bench().playback().pause();
 }
 
 void AnswerActivity::show_promise() {

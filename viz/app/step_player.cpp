@@ -68,7 +68,7 @@ void StepPlayer::begin_picture(double /*real_s*/) {
   if (phase_ != Phase::Running) next();  // Play does the same as the card's button
   if (phase_ != Phase::Running) return;
   if (target().time_us <= timeline().now_us()) return play(timeline().now_us());
-  bench().playback().aim_at(timeline(), target().time_us, longest_step_s());
+  bench().playback().aim_at(timeline(), target().time_us, longest_step_s(), shortest_step_s());
 }
 
 double StepPlayer::longest_step_s() const { return kLongestStepS; }

@@ -46,6 +46,7 @@ class StepPlayer : public Activity {
 
   virtual classroom::StepEnd target() const = 0;
   virtual double longest_step_s() const;
+  virtual double shortest_step_s() const { return 0; }
   virtual void arrive() = 0;
   virtual void show_step() = 0;
 

@@ -82,6 +82,9 @@ TEST_SUITE("anything") {
          "load ?answer=invent-attack&step=3 | press switch.8 | press card.show | press answer.laboratory | "
          "press answer.watch",
          "load ?answer=invent-terms&challenge&position=5",
+         "load ?logs=figure_6 | drop tests/released/ninth/chapters/lost_write.md | press card.next | press card.next | "
+         "press card.show | reload | press card.choice.1 | press card.choice.0 | share | open shared | press card.back | "
+         "press card.choice.0 | reload",
          "load ?answer=invent-commit&moves= | press card.show | share | reload",
          "prefer screen-reader | load ?answer=invent-copies&position=2 | press network | press menu.put | undo-redo"}) {
       BrowserTab tab({});

@@ -172,6 +172,24 @@ TEST_SUITE("Invent Raft on the screen") {
     }
   }
 
+  TEST_CASE("the race of the timers takes two seconds") {
+    Asker reader("?answer=invent-timeouts&position=4&step=1");
+    reader.push("card.hint");
+    EXPECT(reader.watch_step() >= 1.75);
+  }
+
+  TEST_CASE("after an action outside of the turn, time runs for one second") {
+    Asker reader("?answer=invent-timeouts&position=4&step=1");
+    const std::int64_t start_us = reader.frame().time_us;
+    reader.click("member.4");
+    reader.click("offer.crash");
+    REQUIRE(reader.view("playing") == "true");
+    for (int frames = 0; reader.view("playing") == "true"; ++frames, reader.draw(1, 0.25))
+      REQUIRE(frames < 200);
+    EXPECT(
+        (reader.frame().time_us >= start_us + 1'000'000 && reader.frame().time_us < start_us + 1'200'000));
+  }
+
   TEST_CASE("in the first turn, a crash empties the log at once") {
     Asker student("?answer=invent-copies&moves=");
     EXPECT(student.frame().members[0].entries.size() == 1);
