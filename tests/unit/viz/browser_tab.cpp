@@ -147,9 +147,15 @@ void BrowserTab::bring(const File& file, const std::string& address) {
 
 void BrowserTab::work() {
   constexpr std::uint64_t kMaxBatches = 4;
+  constexpr std::uint64_t kMaxWritesPerSecond = 1000;
   if (!search_.empty()) app().searched(answer_briefly(std::exchange(search_, {})), true);
   while (!check_.empty()) app().checked(answer_check(std::exchange(check_, {})));
-  if (const auto& plan = runner_->plan; plan != nullptr && runner_->played < plan->runs)
+  const auto& plan = runner_->plan;
+  if (plan == nullptr) return;
+  // A heavy load keeps the page's workers busy for longer than a visit may take, so their results never come.
+  std::uint64_t writes_per_second = 0;
+  for (const measure::Row& row : plan->rows) writes_per_second += row.writes_per_second();
+  if (runner_->played < plan->runs && writes_per_second <= kMaxWritesPerSecond)
     runner_->play(std::min(plan->runs - runner_->played, kMaxBatches * measure::runs_in_a_batch(*plan)));
 }
 
