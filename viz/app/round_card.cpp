@@ -47,12 +47,12 @@ void argue(const classroom::PlayedAnswer& round, const classroom::Outlook& outlo
                                  threat->lacks_confirmed ? "confirmed " : "committed ", threat->lacks,
                                  ", but could win an election.");
   } else if (off != nullptr) {
-    puzzle.argument = base::text(off->without, " The number of moves to beat is ", off->attack.size(), '.');
+    puzzle.argument = base::text(off->without, " Our attack takes ", off->attack.size(), " moves.");
   } else if (!outlook.confirmed.empty()) {
     puzzle.argument = base::text(
-        "A majority has ", outlook.confirmed,
-        ", and a winner needs one of their votes. Voters refuse a log that is behind, and leaders commit only "
-        "with their own term, so every winner has ",
+        "A majority stored ", outlook.confirmed,
+        " in the term in which it was written, and a later winner needs one of their votes. They refuse a log that is "
+        "behind, so that winner has ",
         outlook.confirmed, " too, if servers do not lie and disks keep what they synced.");
   }
 }

@@ -14,6 +14,15 @@ Words who_refuses(const Stage& stage, const classroom::Prospect& prospect, bool 
   return names + (prospect.refusing.size() == 1 ? " refuses" : " refuse") + " its log";
 }
 
+const char* verdict_of(const classroom::Prospect& prospect, bool is_brief) {
+  if (!prospect.could_win) return "No";
+  if (!prospect.is_down && !prospect.lacks_voters) return "Yes";
+  return is_brief               ? "Yes, later"
+         : prospect.is_down     ? "Yes, after a restart"
+         : prospect.is_isolated ? "Yes, once reconnected"
+                                : "Yes, once a voter is back";
+}
+
 }  // namespace
 
 float width_of_outlook(const Stage& stage) {
@@ -33,10 +42,7 @@ void draw_outlook(const Stage& stage) {
   for (std::size_t i = 0; i < std::min(outlook->servers.size(), stage.at.size()); ++i) {
     const classroom::Prospect& one = outlook->servers[i];
     const bool is_threat = one.is_threat();
-    const char* verdict = !one.could_win    ? "No"
-                          : one.is_down     ? (is_brief ? "Yes, if restarted" : "Yes, after a restart")
-                          : one.is_isolated ? (is_brief ? "Yes, if reached" : "Yes, once reconnected")
-                                            : "Yes";
+    const char* verdict = verdict_of(one, is_brief);
     Words has = !one.lacks.empty()           ? "it lacks " + Words(one.lacks)
                 : outlook->confirmed.empty() ? Words()
                                              : "it has " + Words(outlook->confirmed);

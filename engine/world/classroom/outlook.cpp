@@ -109,9 +109,17 @@ Outlook outlook_of(const sim::World& world) {
                         return other == id || world.network().link(id, other).cut;
                       });
     one.loses_log = one.is_down && end_of_log(world, id).index < member.storage().last_index();
+    std::size_t votes_now = 1;
     for (const raft::NodeId voter : all) {
-      if (voter != id && !finds_up_to_date(world, voter, id)) one.refusing.push_back(voter);
+      if (voter == id) continue;
+      if (!finds_up_to_date(world, voter, id)) {
+        one.refusing.push_back(voter);
+      } else if (world.member(voter).running() && !world.network().link(id, voter).cut &&
+                 !world.network().link(voter, id).cut) {
+        ++votes_now;
+      }
     }
+    one.lacks_voters = votes_now < needed;
     one.could_win = all.size() - one.refusing.size() >= needed;
     const auto lacking = std::find_if(writes.begin(), writes.end(), [&](const sim::Request* write) {
       return !has_write(world, id, *write);
@@ -148,10 +156,10 @@ std::string harm_in_words(const sim::World& world) {
                       ", although a client was told that it is saved.");
   std::string harm = base::text("The check for ", sim::describe(violation.property), " has failed");
   if (violation.property == sim::Property::LeaderCompleteness)
-    harm = "The new leader lacks an entry that was committed, although no client was told";
+    harm = "The new leader lacks an entry that was committed, but not yet confirmed";
   if (violation.property == sim::Property::ElectionSafety) harm = "One term has had two leaders";
   if (violation.property == sim::Property::StateMachineSafety)
-    harm = "Two servers have committed different entries at the same index";
+    harm = "Two servers have applied different entries at the same index";
   if (violation.property == sim::Property::Linearizability)
     harm = "Two writes were confirmed in an impossible order";
   return base::text(harm, ". That is unsafe too.");

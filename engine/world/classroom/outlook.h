@@ -14,8 +14,9 @@ struct Prospect {
   raft::NodeId server{};
   bool could_win = false;
   bool is_down = false;
-  bool is_isolated = false;              // and it needs the votes of others
-  bool loses_log = false;                // in the restart that it needs
+  bool is_isolated = false;   // and it needs the votes of others
+  bool lacks_voters = false;  // too few of those that would vote for it are running and connected
+  bool loses_log = false;     // in the restart that it needs
   std::vector<raft::NodeId> refusing{};  // the voters that find its log behind theirs
   // The first confirmed write that it does not have, as "x=1", or else the first committed one. Empty: none.
   std::string lacks{};

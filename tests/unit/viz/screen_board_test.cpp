@@ -69,6 +69,11 @@ TEST_SUITE("the open board on the screen") {
     }
   }
 
+  TEST_CASE("the last running server could not win now") {
+    BoardPlayer reader("?answer=invent-attack&moves=crash.S1-crash.S2");
+    EXPECT(reader.words_in("outlook.3") == "Yes, once a voter is back\n");
+  }
+
   TEST_CASE("with a rule off the stage warns, the attack wins, and the same moves fail with the rule on") {
     for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       CAPTURE(size.x);
@@ -77,7 +82,8 @@ TEST_SUITE("the open board on the screen") {
       reader.play("isolate.S2-put.S1");
       EXPECT(reader.sentence_in("card.warning") ==
              "S2 lacks the confirmed x=1, but could win an election. ");
-      EXPECT(reader.words_in("outlook.2").starts_with(size.x > 390 ? "Yes, once reconnected" : "Yes, if"));
+      EXPECT(
+          reader.words_in("outlook.2").starts_with(size.x > 390 ? "Yes, once reconnected" : "Yes, later"));
       reader.play("heal.S2-timeout.S2");
       if (size.x > 390) EXPECT(reader.has("promise.broken"));
       EXPECT(reader.card().title.starts_with("You broke it in 4 moves."));
