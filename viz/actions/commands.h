@@ -129,7 +129,7 @@ using Opening = std::variant<OpenScenario, OpenExperiment, OpenAnswer, OpenLesso
                              ChooseFiles, ShareAssignment, SetStudent, SwitchStudent, Submit, FileCommand,
                              OpenCourseItem, ShowMechanism>;
 
-enum class CardButton : std::uint8_t { Next, Back, Leave, Hint, StartOver, GiveUp };
+enum class CardButton : std::uint8_t { Next, Back, Leave, Hint, StartOver, GiveUp, ShowMe };
 struct ChooseAnswer { std::size_t index; };
 struct WriteAnswer { std::string text; };
 struct GoToStep { std::size_t index; };

@@ -35,6 +35,7 @@ class Activity : public FrameFilter {
   virtual void hint() {}
   virtual void start_over() {}
   virtual void give_up() {}
+  virtual void show_solution() {}
   virtual void choose(std::size_t /*answer*/) {}
   virtual void write(const std::string& /*answer*/) {}
   virtual void searched(const std::string& /*report*/, bool /*done*/) {}

@@ -205,7 +205,7 @@ Card AnswerActivity::make_card() const {
       *card_.answer, *played_,
       {is_playing, is_playing ? !bench().playback().playing() : is_holding_,
        bench().selection().presenting ? std::optional(highlighted_) : std::nullopt, offers_search(),
-       search_progress_, verdict_, is_stranger(), bench().selection().guide.outlook},
+       search_progress_, verdict_, is_stranger(), bench().selection().guide.outlook, work_.stake_in(card_)},
       card);
   return card;
 }

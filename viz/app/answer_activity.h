@@ -28,8 +28,8 @@ class AnswerActivity final : public StepPlayer {
   void begin() override;
   void end() override;
 
-  void next() override;  // in a puzzle, it shows the solution
-  void back() override;  // and this takes back a move
+  void next() override;  // in a presenter's puzzle, it shows the solution
+  void back() override;  // in a puzzle, it takes back a move
   // A presenter's remote stays at the last step, instead of opening the table of contents.
   void next_moment() override;
   // It also goes back to the run with the rule, and to the question before. At a round's question, it moves the
@@ -42,6 +42,7 @@ class AnswerActivity final : public StepPlayer {
       override;  // a position of the switch or the slider, a button of a question, or a switch of the open board
   void start_over() override;
   void give_up() override;
+  void show_solution() override;
   bool takes_command(const sim::Command& command) override;
   void acted(const sim::Command& command, bool on_new_branch) override;
   void reverted() override;
@@ -104,7 +105,6 @@ class AnswerActivity final : public StepPlayer {
   bool is_stranger() const;
   void arrive_in_round();
   void go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from);
-  void show_solution();
   void play_consequences(double real_s);
   void pace_detour(bool starts_anew);
   void show_promise();

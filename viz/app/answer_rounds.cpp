@@ -82,6 +82,8 @@ void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves,
 
 // A friend's attack may have been found against other rules.
 void AnswerActivity::show_solution() {
+  const bool is_due = scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack;
+  if (!is_due || (is_open_board() && !position().off)) return;
   classroom::AnswerPosition to = position();
   to.solver = Solver::ShowMe;
   const auto friends = classroom::play_attack(*card_.answer, to.friends_moves, to.off);
@@ -137,7 +139,7 @@ bool AnswerActivity::next_in_round() {
   } else if (scene() == RoundScene::Broken) {
     if (const std::optional<std::size_t> off = position().off) flip_switch(*off);
   } else if (scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack) {
-    if (!is_open_board() || position().off) show_solution();
+    if (presents_) show_solution();  // a student's key, pressed once too often, must not cost the point
   } else if (!offers_search()) {
     return false;
   } else if (!search_progress_) {

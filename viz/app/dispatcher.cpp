@@ -230,6 +230,7 @@ void Dispatcher::press_card(const cmd::CardCommand& command) {
         if (button == cmd::CardButton::Hint) activity.hint();
         if (button == cmd::CardButton::StartOver) activity.start_over();
         if (button == cmd::CardButton::GiveUp) activity.give_up();
+        if (button == cmd::CardButton::ShowMe) activity.show_solution();
       },
       [&](const cmd::ChooseAnswer& answer) { activity.choose(answer.index); },
       [&](const cmd::GoToStep& step) { activity.skip_to(step.index); },

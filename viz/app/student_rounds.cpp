@@ -102,6 +102,17 @@ void StudentWork::recall_rounds() {
   }
 }
 
+const char* StudentWork::stake_in(const AnswerCard& card) const {
+  if (!chrome_.set || !chrome_.set->counts_turns || card.reading == nullptr ||
+      chrome_.set->place(card.reading->name) == 0 || !card.answer->run->has_choice)
+    return nullptr;
+  const classroom::SubmittedTurn* turn = find_turn(key_of(card));
+  return turn != nullptr && turn->is_own_attack() ? "You have this turn's point."
+         : turn != nullptr && turn->was_shown
+             ? "After Show me, this turn earns no point."
+             : "A win earns a point, with hints too, but not after Show me.";
+}
+
 void StudentWork::note_attack(const AnswerCard& card, const lab::Moves& winning, bool was_shown) {
   if (!card.answer->run->has_choice) return;
   classroom::SubmittedTurn turn = turn_of(card);

@@ -48,6 +48,8 @@ class StudentWork {
   void set_follows_path(bool follows);            // until the tab or the window is closed
 
   // The student's work in the round of `card`. An attack that the student has found stays theirs after a later Show me.
+  // A sentence about the point for this round's turn, or null if no assignment gives one.
+  const char* stake_in(const AnswerCard& card) const;
   void note_attack(const AnswerCard& card, const lab::Moves& winning, bool was_shown);
   void note_repair(const AnswerCard& card, const std::string& option);  // only the first one is stored
   void note_solved(const AnswerCard& card);

@@ -77,7 +77,7 @@ std::string remarks_on_turns(const GradeBook& book, base::FunctionRef<bool(const
       refusals += "; " + turn.exercise + ": " + turn.refused;
   }
   if (won + shown == 0 && refusals.empty()) return {};
-  return base::text("turns: ", won, " won, ", shown, " with Show me", refusals);
+  return base::text("turns: ", won, " won by hand, ", shown, " with Show me", refusals);
 }
 
 std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t row) {

@@ -48,7 +48,7 @@ std::vector<Grade> TurnJudge::grades_of(const classroom::Submission& submission,
                                    : "No attack was submitted.";
     const lab::AnswerRunSpec& run = *round->answer->run;
     const auto is_wrong_choice = [&](const lab::AnswerVariant& option) {
-      return option.name == turn.first_repair && !option.verdict.empty() &&
+      return option.name == turn.first_repair && !option.verdict.empty() && !option.is_partly_right &&
              option.name != run.right_option()->name;
     };
     if (std::any_of(run.variants.begin(), run.variants.end(), is_wrong_choice))

@@ -28,7 +28,7 @@ const lab::Moves& solution_of(const AssignedRound& round) { return round.answer-
 const lab::AnswerVariant& wrong_option_of(const AssignedRound& round) {
   const std::vector<lab::AnswerVariant>& all = round.answer->run->variants;
   return *std::find_if(all.begin(), all.end(), [](const lab::AnswerVariant& option) {
-    return !option.verdict.empty() && option.adds.empty() && !option.is_sequel;
+    return !option.verdict.empty() && option.adds.empty() && !option.is_sequel && !option.is_partly_right;
   });
 }
 
@@ -89,6 +89,22 @@ gradebook::GradeBook graded(const std::vector<classroom::Submission>& all, const
 std::string result_in(const gradebook::Row& row) { return row[row.size() - 5] + '|' + row.back(); }
 
 TEST_SUITE("homework") {
+  TEST_CASE("a turn says what is at stake, and no key presses Show me") {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
+      StudentDevice device;
+      Asker student(kStory + kPoints, size, device.host());
+      student.push("gallery.start");
+      for (int press = 0; press < 4; ++press) student.key(ImGuiKey_RightArrow);
+      REQUIRE(student.card().puzzle);
+      EXPECT(student.card().verdict.ends_with("but not after Show me."));
+      student.proofread();
+      play_on(student);
+      student.push("card.back");
+      student.push("card.back");
+      EXPECT(student.card().verdict.ends_with("this turn earns no point."));
+    }
+  }
+
   TEST_CASE("an assignment continues at the first unfinished round, and is done when its rounds are") {
     const std::vector<AssignedRound> rounds = classroom::rounds_of(classroom::kStoryTask);
     REQUIRE(rounds.size() == 10);
@@ -135,7 +151,7 @@ TEST_SUITE("homework") {
     for (const std::string& link : {kStory + kPoints, std::string()}) {
       const gradebook::GradeBook book = graded({work}, link);
       EXPECT((book.exercises.size() == 10 && book.unknown.empty()));
-      EXPECT(result_in(to_table(book, nullptr).rows.at(0)) == "1|turns: 1 won, 1 with Show me");
+      EXPECT(result_in(to_table(book, nullptr).rows.at(0)) == "1|turns: 1 won by hand, 1 with Show me");
     }
     EXPECT(student.words_in("gallery.whose") == "ada\n");
     student.push("gallery.student");
@@ -166,7 +182,7 @@ TEST_SUITE("homework") {
     const classroom::Submission work = device.submission(student);
     const gradebook::Table table = to_table(graded({work}, link), nullptr);
     EXPECT(table.header.at(1) == "turn:week3/1");
-    EXPECT(result_in(table.rows.at(0)) == "1|turns: 1 won, 0 with Show me");
+    EXPECT(result_in(table.rows.at(0)) == "1|turns: 1 won by hand, 0 with Show me");
     EXPECT_FALSE(check_all_known(graded({work}, ""), "").ok());
   }
 
@@ -197,8 +213,10 @@ TEST_SUITE("homework") {
       const gradebook::Table table = to_table(book, nullptr);
       EXPECT(book.exercises.size() == (counts ? 11U : 1U));
       EXPECT(book.grades.empty() == !counts);
-      EXPECT(result_in(table.rows.at(0)) == base::text(counts ? 10 : 0, "|turns: 10 won, 0 with Show me"));
-      EXPECT(result_in(table.rows.at(1)) == base::text(counts ? 9 : 0, "|turns: 9 won, 1 with Show me"));
+      EXPECT(result_in(table.rows.at(0)) ==
+             base::text(counts ? 10 : 0, "|turns: 10 won by hand, 0 with Show me"));
+      EXPECT(result_in(table.rows.at(1)) ==
+             base::text(counts ? 9 : 0, "|turns: 9 won by hand, 1 with Show me"));
       const std::string eves = result_in(table.rows.at(2));
       EXPECT(eves.starts_with("0|"));
       EXPECT(mentions(eves, rounds[0].name + ": expected moves that reach the goal, got "));
@@ -210,7 +228,7 @@ TEST_SUITE("homework") {
     const gradebook::Assignment set = gradebook::read_assignment("link", kStory + kPoints, {}).value();
     const gradebook::GradeBook book =
         gradebook::grade(gradebook::SubmissionFiles{{{"b.json", to_json(all[1])}}}, {}, &roster, &set);
-    EXPECT(result_in(to_table(book, &roster).rows.at(1)) == "9|turns: 9 won, 1 with Show me");
+    EXPECT(result_in(to_table(book, &roster).rows.at(1)) == "9|turns: 9 won by hand, 1 with Show me");
   }
 
   TEST_CASE("bad turns and links are refused with their reason, and replaying has a budget") {

@@ -57,8 +57,9 @@ std::vector<PuzzleButton> buttons_of(const DockRoom& room) {
   }
   if (has_help) all.push_back({"card.hint", "Hint", CardButton::Hint, !puzzle.is_open});
   if (has_help || puzzle.is_playing)
-    all.push_back({"card.show", puzzle.is_playing ? "Skip" : "Show me", CardButton::Next, !puzzle.is_open,
-                   false, true, !puzzle.is_playing, "Show me"});
+    all.push_back({"card.show", puzzle.is_playing ? "Skip" : "Show me",
+                   puzzle.is_playing ? CardButton::Next : CardButton::ShowMe, !puzzle.is_open, false, true,
+                   !puzzle.is_playing, "Show me"});
   if (puzzle.has_won && puzzle.is_rule_off)
     all.push_back({"card.next", "Switch the rule on", CardButton::Next, false, true});
   if (puzzle.has_won && room.chrome.can_share)

@@ -58,7 +58,7 @@ void draw_emblem(Ui& ui, const Rect& area) {
   draw_miniature(picture, ui, area);
 }
 
-// A segment for each task, which is filled once the task is done.
+// A segment for each task, which is filled once the task is done, or round by round.
 void draw_task_progress(const Tasks& tasks, const Chrome& chrome, Ui& ui, Rect row) {
   std::size_t done = 0;
   for (const ScenarioInfo* info : tasks) done += chrome.is_done(info->name) ? 1 : 0;
@@ -74,6 +74,11 @@ void draw_task_progress(const Tasks& tasks, const Chrome& chrome, Ui& ui, Rect r
              : chrome.is_done(info->name) ? ui.theme().good
                                           : ui.theme().line),
          3);
+    const auto rounds = chrome.rounds.find(info->name);
+    if (rounds == chrome.rounds.end() || rounds->second.done == 0) continue;
+    const float share = static_cast<float>(rounds->second.done) / static_cast<float>(rounds->second.rounds);
+    fill(ui.list(), {segment.x, segment.center().y - 3, std::max(1.0F, share * (segment.w - 4)), 6},
+         ink(ui.theme().good), 3);
   }
 }
 

@@ -74,7 +74,11 @@ Says says_of(const Chrome& chrome, const WorkCount& tally) {
     says.title = "Enter your student ID";
     says.before.push_back(chrome.set && !chrome.set->id.empty() ? "Your teacher asks for: " + chrome.set->id
                                                                 : text::kWhoAreYou);
-    says.before.emplace_back(text::kMadeFromId);
+    const bool has_only_turns =
+        tally.turns > 0 && tally.open.empty() && tally.solved.empty() && tally.late.empty();
+    says.before.emplace_back(
+        has_only_turns ? "The turns that you have won so far count for this ID. Nothing is uploaded."
+                       : text::kMadeFromId);
     if (!tally.solved.empty()) says.after.emplace_back(text::kSolvedByNobody);
     return says;
   }
