@@ -84,7 +84,8 @@ base::Result<Sharing::ViewLink> Sharing::link_of_cluster(const lab::Timeline& ru
   const bool is_whole = acts.empty() || acts.back().step < run.world().steps();
   const bool is_touched = !acts.empty() && acts.front().step < run.world().steps();
   // A time alone does not tell how many of its events have happened.
-  const bool is_between_events = run.has_more_now() && run.event_count() > 0 && !is_address;
+  const bool is_between_events =
+      run.has_more_now() && (run.event_count() > 0 || !acts.empty()) && !is_address;
   if (bench_.is_built_in() && run.plays_original() && !is_touched && !is_between_events) {
     const int version = run.scenario().cluster.version;
     const std::string when = !is_address                       ? "&" + moment()

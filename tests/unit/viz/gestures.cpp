@@ -52,7 +52,10 @@ Snapshot snapshot_of(App& app) {
   session.scenario.expectations.clear();
   // The review of a submission has no work of its own, and begins again from its file.
   if (app.is_led() ? session.exercise.empty() : !app.workbench().activity().shares_cluster()) return now;
-  now["scenario"] = lab::to_json(session.scenario, false);
+  // A link's recording lasts until its moment, even if the scenario has ended earlier.
+  lab::Scenario scenario = session.scenario;
+  scenario.duration_us = std::max(scenario.duration_us, session.branches.time_us);
+  now["scenario"] = lab::to_json(scenario, false);
   for (const lab::KeptBranches::Branch& branch : session.branches.all) {
     now["branches"] += base::text(branch.name, " with ", branch.acts.size(), " acts; ");
     if (branch.scenario) now["revised scenarios"] += lab::to_json(*branch.scenario, false);

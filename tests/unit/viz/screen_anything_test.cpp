@@ -82,6 +82,10 @@ TEST_SUITE("anything") {
          "load ?answer=invent-attack&step=3 | press switch.8 | press card.show | press answer.laboratory | "
          "press answer.watch",
          "load ?answer=invent-terms&challenge&position=5",
+         "prefer screen-reader | load ?scenario=new_cluster&paused | press member.5 | press menu.heal_all | "
+         "press act.clock | press menu.clock.slow | press value.term | share",
+         "load ?answer=invent-terms&position=5&code=-1 | press transport.back | press tab.rules | "
+         "press rule.send_heartbeats | share | reload",
          "load ?logs=figure_6 | drop tests/released/ninth/chapters/lost_write.md | press card.next | press card.next | "
          "press card.show | reload | press card.choice.1 | press card.choice.0 | share | open shared | press card.back | "
          "press card.choice.0 | reload",
