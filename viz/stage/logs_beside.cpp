@@ -78,6 +78,7 @@ Stage lay_out_logs_beside(const Stage& ring) {
   logs.font = ring.font;
   logs.small = ring.small;
   logs.arrival = ring.arrival;
+  logs.add_server = ring.add_server;
   logs.shows_disks = shows_disks(logs);
   logs.states.resize(ring.at.size());
   logs.at.resize(ring.at.size());
@@ -96,7 +97,8 @@ void draw_logs_beside(const Stage& logs) {
   const Rect& area = logs.area;
   ui.region("stage.logs", area);
   fill(ui.list(), {area.x, area.y + 16, 1, area.h - 32}, ink(ui.theme().line));
-  draw_text(ui.list(), ui.semibold(logs.font, ui.theme().text), {area.x + 18, area.y + 26}, "Logs");
+  if (logs.add_server.empty() || logs.add_server.x > area.x + 70)
+    draw_text(ui.list(), ui.semibold(logs.font, ui.theme().text), {area.x + 18, area.y + 26}, "Logs");
   if (logs.matrix.last < logs.matrix.first && !logs.shows_disks)
     draw_text(ui.list(), ui.regular(logs.small, ui.theme().muted), logs.matrix.clip.center(),
               "The logs are empty until a client writes.", Align::Center);

@@ -200,6 +200,13 @@ TEST_SUITE("first sight") {
     EXPECT_FALSE(visitor.has("client.reply_arrow"));
   }
 
+  TEST_CASE("beside a side panel, the heading of the logs gives way to the buttons") {
+    FreePlayer visitor({1280, 800}, {}, Screen::Controls::All);
+    visitor.click("member.2");
+    REQUIRE((visitor.has("stage.logs") && visitor.has("stage.add_server")));
+    for (const std::string& fault : text_faults(visitor.written())) EXPECT_MESSAGE(fault.empty(), fault);
+  }
+
   TEST_CASE("a phone's ring has brief cells") {
     FreePlayer visitor({390, 664});
     visitor.click("stage.write");
