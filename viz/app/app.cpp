@@ -45,6 +45,7 @@ void App::show_again(const std::string& view) {
   bench_.edit([&] { bench_.notices().report(views_.carry_out(cmd::ShowView{*wanted})); });
   if (view.ends_with(" run") && bench_.view() == wanted && bench_.preview().run())
     bench_.show_preview(true);
+  if (bench_.view() != wanted) sharing_.forget_told_view();  // a quiz refuses other views
   sharing_.tell_changes();
   wake();
 }

@@ -56,7 +56,7 @@ void Sharing::share_task(const Activity::SharedPosition& position) {
   bench_.notices().copy(host_.share, *link, "Link", bench_.is_exercising() ? text::kSharedWithoutWork : "",
                         position.remark);
   // The page puts a shared link into its address, but a reload needs the reader's progress too.
-  if (position.query != bench_.activity().position_in_link()) told_position_.clear();
+  if (position.query != bench_.activity().position_in_link()) told_position_.reset();
 }
 
 // Refuses a task when it is chosen, and not only when the teacher has finished.

@@ -1,6 +1,7 @@
 #pragma once
 // Sharing: gives the host links and files of the open document, and keeps the page's address up to date.
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,7 @@ class Sharing {
   void share_task_set();
   // Calls Host::changed if the document or its view has changed, and Host::presents if the mode has.
   void tell_changes();
+  void forget_told_view() { told_.first = UINT64_MAX; }  // so that tell_changes() tells it again
   // REQUIRES for the following: a cluster is open.
   //
   // A link to the open lesson or exercise, or else to the document as it is shown.
@@ -56,8 +58,8 @@ class Sharing {
   ViewManager& views_;
   std::pair<std::uint64_t, std::uint64_t> told_;  // revisions of the workbench and of the log editor
   bool told_presenting_ = false;
-  std::string told_position_;              // in an answer or a lesson
-  std::vector<std::string> chosen_tasks_;  // of the assignment that is being created
+  std::optional<std::string> told_position_{""};  // in an answer or a lesson
+  std::vector<std::string> chosen_tasks_;         // of the assignment that is being created
 };
 
 }  // namespace raftarium::viz

@@ -54,7 +54,7 @@ Snapshot snapshot_of(App& app) {
   if (app.is_led() ? session.exercise.empty() : !app.workbench().activity().shares_cluster()) return now;
   // A link's recording lasts until its moment, even if the scenario has ended earlier.
   lab::Scenario scenario = session.scenario;
-  scenario.duration_us = std::max(scenario.duration_us, session.branches.time_us);
+  if (!app.is_led()) scenario.duration_us = std::max(scenario.duration_us, session.branches.time_us);
   now["scenario"] = lab::to_json(scenario, false);
   for (const lab::KeptBranches::Branch& branch : session.branches.all) {
     now["branches"] += base::text(branch.name, " with ", branch.acts.size(), " acts; ");

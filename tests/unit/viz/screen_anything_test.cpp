@@ -82,6 +82,9 @@ TEST_SUITE("anything") {
          "load ?answer=invent-attack&step=3 | press switch.8 | press card.show | press answer.laboratory | "
          "press answer.watch",
          "load ?answer=invent-terms&challenge&position=5",
+         "load ?answer=invent-done | press card.hint | reload",
+         "load ?scenario=slow_leader_handed_over | drop tests/fuzz/corpus/table/markdown | press view.watch | press ask | "
+         "back | reload",
          "prefer screen-reader | load ?scenario=new_cluster&paused | press member.5 | press menu.heal_all | "
          "press act.clock | press menu.clock.slow | press value.term | share",
          "load ?answer=invent-terms&position=5&code=-1 | press transport.back | press tab.rules | "
