@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 
 #include "base/prng.h"
+#include "json/given_file.h"
 #include "lab/scenario/given_settings.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/replay_settings.h"
@@ -148,6 +150,24 @@ TEST_CASE("an action on a missing server is skipped, and comes back with its ser
   EXPECT(three.actions[0].skip.find("S5") != std::string::npos);
   EXPECT(three.actions[1].skip.empty());
   EXPECT(to_json(changed_by(three, "members=5"), false) == to_json(five, false));
+}
+
+TEST_CASE("every built-in scenario can be saved and read again with another number of servers") {
+  std::vector<Scenario> all{small_scenario(R"("members": 5)", R"({"at": "1s", "do": "partition", "size": 2},
+      {"at": "2s", "do": "partition", "groups": [["leader", "follower"], ["others"]]})")};
+  for (const auto& file : std::filesystem::recursive_directory_iterator("assets/scenarios")) {
+    if (file.path().extension() == ".json" && file.path().stem() != "schema")
+      all.push_back(valid_scenario(json::read_given_file(file.path().string()).value()));
+  }
+  REQUIRE(all.size() > 20);
+  for (const Scenario& scenario : all) {
+    for (const char* line : {"members=1", "members=2", "members=3", "members=9"}) {
+      INFO(scenario.title, " with ", std::string(line));
+      const auto changed = with_settings(scenario, parse_setting_changes(line, scenario.cluster).value());
+      const auto read = changed ? parse_scenario("s.json", to_json(*changed, false)) : scenario;
+      EXPECT_MESSAGE(read.ok(), (read ? "" : read.error().message));
+    }
+  }
 }
 
 TEST_CASE("given settings: the more specific one wins, and moments go only if something changes") {

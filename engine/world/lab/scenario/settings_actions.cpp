@@ -39,6 +39,12 @@ std::string misfit_of(const Action& action, const sim::WorldConfig& cluster) {
   for (const raft::NodeId node : nodes) {
     if (is_missing_from(cluster, node)) return std::string(kNoSuchServer) + sim::name(node);
   }
+  // "leader", "others" and a side's size name no server, but a file may not have more of them than servers.
+  std::size_t needed = action.command.groups.size();
+  for (const auto& group : action.command.groups) needed = std::max(needed, group.size());
+  if (action.command.kind == sim::Command::Kind::Partition)
+    needed = std::max<std::size_t>(needed, action.command.size + 1);
+  if (needed > cluster.members) return std::string(kNoSuchServer) + sim::name(raft::NodeId(needed));
   return misfit_of(action.when, cluster);
 }
 

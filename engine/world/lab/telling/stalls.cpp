@@ -8,7 +8,6 @@
 #include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 #include "lab/telling/rules.h"
-#include "raft/rules.h"
 #include "sim/quorum.h"
 
 namespace raftarium::lab {
@@ -44,8 +43,11 @@ Line about_missing_majority(const sim::World& world) {
               count + "Until one does, no new election can be won, and no new entry can commit."};
 }
 
-raft::EntryId last_entry_of(const raft::RawNode& core) {
-  return {core.term_of(core.last_index()).term, core.last_index()};
+bool has_newer_log(const raft::RawNode& voter, const raft::RawNode& candidate) {
+  const auto end_of = [](const raft::RawNode& core) {
+    return std::pair(core.term_of(core.last_index()).term, core.last_index());
+  };
+  return end_of(voter) > end_of(candidate);
 }
 
 // Returns nullopt while a candidate of this term can still win. A voter counts against one only once it is in the term.
@@ -65,8 +67,7 @@ Line about_undecided_term(const sim::World& world, raft::Term term) {
       const raft::HardState state = world.member(voter).status().hard_state;
       if (state.term == term && state.vote == node) return true;
       if (!reaches(world, node, voter) || state.term < term) return reaches(world, node, voter);
-      const bool is_better =
-          !raft::Rules::is_up_to_date(last_entry_of(core), last_entry_of(world.member(voter).node()));
+      const bool is_better = has_newer_log(world.member(voter).node(), core);
       if (is_better && !raft::contains(better_logs, voter)) better_logs.push_back(voter);
       return state.term > term || (state.vote == raft::kNone && !is_better);
     };
