@@ -116,7 +116,8 @@ std::vector<std::string> without_work(const GradeBook& book, const Roster& roste
 // The remarks of a roster's row as one text, with the reasons of its refusals, or "No submission".
 std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t row);
 
-// "turns: 7 won by hand, 3 with Show me", and the refusals of turns that earn no points. Empty if the student has no turns.
+// "turns: 7 won by hand, 3 with Show me", and the refusals of turns that earn no points. Empty if the student has no
+// turns.
 std::string remarks_on_turns(const GradeBook& book, base::FunctionRef<bool(const Grade&)> is_theirs);
 
 // For people: each student's results, and a summary for the next lecture.

@@ -7,7 +7,7 @@
 #include "classroom/puzzle_words.h"
 #include "kv/command.h"
 #include "lab/scenario/changeable_rules.h"
-#include "raft/rules.h"
+#include "tables/elections.h"
 
 namespace raftarium::classroom {
 namespace {
@@ -74,7 +74,7 @@ bool finds_up_to_date(const sim::World& world, raft::NodeId voter, raft::NodeId 
                                  .values = {value_of(theirs.term), value_of(theirs.index),
                                             value_of(own.term), value_of(own.index),
                                             value_of(world.member(voter).status().hard_state.commit)},
-                                 .standard = raft::Rules::is_up_to_date(theirs, own) ? 1 : 0}) != 0;
+                                 .standard = tables::is_up_to_date(theirs, own) ? 1 : 0}) != 0;
 }
 
 std::vector<const sim::Request*> confirmed_writes(const sim::World& world) {

@@ -83,15 +83,16 @@ TEST_SUITE("anything") {
          "press answer.watch",
          "load ?answer=invent-terms&challenge&position=5",
          "load ?answer=invent-done | press card.hint | reload",
-         "load ?scenario=slow_leader_handed_over | drop tests/fuzz/corpus/table/markdown | press view.watch | press ask | "
-         "back | reload",
+         "load ?scenario=slow_leader_handed_over | drop tests/fuzz/corpus/table/markdown | press view.watch | "
+         "press ask | back | reload",
          "prefer screen-reader | load ?scenario=new_cluster&paused | press member.5 | press menu.heal_all | "
          "press act.clock | press menu.clock.slow | press value.term | share",
          "load ?answer=invent-terms&position=5&code=-1 | press transport.back | press tab.rules | "
          "press rule.send_heartbeats | share | reload",
-         "load ?logs=figure_6 | drop tests/released/ninth/chapters/lost_write.md | press card.next | press card.next | "
-         "press card.show | reload | press card.choice.1 | press card.choice.0 | share | open shared | press card.back | "
-         "press card.choice.0 | reload",
+         "load ?logs=figure_6 | drop tests/released/ninth/chapters/lost_write.md | press card.next | "
+         "press card.next | press card.show | reload | press card.choice.1 | press card.choice.0 | share | "
+         "open shared | press card.back | press card.choice.0 | reload",
+         "load ?scenario=leader_checks_quorum&controls=all | press settings.fewer | press settings.fewer | reload",
          "load ?answer=invent-commit&moves= | press card.show | share | reload",
          "prefer screen-reader | load ?answer=invent-copies&position=2 | press network | press menu.put | undo-redo"}) {
       BrowserTab tab({});
