@@ -363,8 +363,9 @@ class Ui {
   Listed& add_listed(Listed::Role role, std::string_view id, const Rect& area);
   void listen();
   void await(std::string_view field, const Written& written, bool take);
+  // A size may be computed from room that is not there, and Dear ImGui asserts that it is positive.
   static Pen pen(ImFont* font, float size, Rgb color, float alpha) {
-    return {font, size, ink(color, alpha)};
+    return {font, size > 1 ? size : 1, ink(color, alpha)};
   }
 
   Fonts fonts_;

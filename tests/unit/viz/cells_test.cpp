@@ -75,6 +75,11 @@ TEST_SUITE("cells") {
       EXPECT_MESSAGE(screen.words_in("stage").find(words) != std::string::npos, std::string(words));
   }
 
+  TEST_CASE("type that is fitted to no room still has a size") {
+    Screen screen;
+    EXPECT(screen.app().ui().regular(-0.5F, screen.app().ui().theme().text).size > 0);
+  }
+
   TEST_CASE("the rows fold the committed entries of long logs, but not a selected one") {
     CellScreen screen(kLoadWithoutS5, "rows");
     screen.go_to(15'000'000);
