@@ -77,7 +77,7 @@ TEST_SUITE("cells") {
 
   TEST_CASE("type that is fitted to no room still has a size") {
     Screen screen;
-    EXPECT(screen.app().ui().regular(-0.5F, screen.app().ui().theme().text).size > 0);
+    EXPECT(screen.app().ui().regular(-0.5F, dark_theme().text).size > 0);
   }
 
   TEST_CASE("the rows fold the committed entries of long logs, but not a selected one") {
