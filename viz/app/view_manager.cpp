@@ -16,6 +16,7 @@ namespace raftarium::viz {
 namespace {
 
 constexpr const char* kOnlyInFreePlay = "This works only in free play.";
+constexpr const char* kNotInAssignment = "This is not available in an assignment.";
 constexpr double kTableRunS = 8;  // at least
 
 // Questions that play no actions are about the cluster as it is now, after any change of its members or settings.
@@ -119,8 +120,7 @@ const char* ViewManager::why_closed(View view) const {
   const bool is_free = activity.allows_edits() || (activity.shares_cluster() && activity.is_over(true));
   if (view == View::Measure && !host_.runner) return "Experiments cannot be run here.";
   // Its answers would be those of the assignment's exercises.
-  if (view == View::Logs && chrome_.set && view != chrome_.view)
-    return "This is not available in an assignment.";
+  if (view == View::Logs && chrome_.set && view != chrome_.view) return kNotInAssignment;
   const bool is_offered = view == View::Watch || (view == View::Compare && bench_.runs() != nullptr) ||
                           (view == View::Measure && !activity.experiment().empty());
   return is_free || is_offered ? nullptr : kOnlyInFreePlay;
@@ -206,6 +206,7 @@ base::Status ViewManager::open_experiment(const std::string& file, const std::st
 base::Status ViewManager::open_table(const std::string& text) {
   // The editor would give the answer away.
   if (bench_.is_exercising() || bench_.selection().guide.asked) return base::Error{kOnlyInFreePlay};
+  if (chrome_.set && chrome_.view != View::Logs) return base::Error{kNotInAssignment};
   if (!bench_.has_cluster() || !bench_.activity().allows_edits())
     sessions_.open(kNewClusterName, new_cluster(), true);
   const bool is_pasted = bench_.view() == View::Logs;

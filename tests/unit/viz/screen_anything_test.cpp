@@ -83,6 +83,7 @@ TEST_SUITE("anything") {
          "press answer.watch",
          "load ?answer=invent-terms&challenge&position=5",
          "load ?answer=invent-done | press card.hint | reload",
+         "load ?scenario=first_election&set=split_vote&logs=1.1.2-1.1-1.3 | reload",
          "load ?experiment=random_timeouts&t=0&paused | drop tests/released/second/recordings/faults_1.json",
          "load ?scenario=slow_leader_handed_over | drop tests/fuzz/corpus/table/markdown | press view.watch | "
          "press ask | back | reload",
