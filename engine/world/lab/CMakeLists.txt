@@ -25,7 +25,8 @@ raftarium_module(
     telling/recoveries.cpp telling/stalls.cpp
     telling/narration_messages.cpp telling/narration_reads.cpp
     timeline/action_tracker.cpp timeline/causes.cpp timeline/compare.cpp timeline/kept_session.cpp timeline/moments.cpp
-    timeline/pending_triggers.cpp timeline/play.cpp timeline/run.cpp timeline/timeline.cpp timeline/trace.cpp
+    timeline/pending_triggers.cpp timeline/play.cpp timeline/run.cpp timeline/timeline.cpp
+    timeline/timeline_restore.cpp timeline/trace.cpp
     scenario/given_settings.cpp scenario/overriding_actions.cpp timeline/difference.cpp timeline/outcomes.cpp
     timeline/leader_changes.cpp timeline/corrections.cpp
     scenario/link_parts.cpp timeline/document_link.cpp timeline/outdated_texts.cpp

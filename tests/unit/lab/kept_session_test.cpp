@@ -58,6 +58,13 @@ Timeline again(Timeline& t) {
   Timeline back(read->scenario);
   back.restore(read->branches);
   EXPECT(back.digest() == read->branches.digest);
+  // A pause after each step changes nothing.
+  Timeline in_parts(read->scenario);
+  std::uint64_t steps = 0;
+  while (!in_parts.restore(read->branches, steps)) ++steps;
+  EXPECT(told(in_parts) == told(back));
+  EXPECT(Timeline(read->scenario).restore(read->branches, steps));
+  if (steps > 0) EXPECT_FALSE(Timeline(read->scenario).restore(read->branches, steps - 1));
   return back;
 }
 

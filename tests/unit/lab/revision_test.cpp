@@ -30,7 +30,8 @@ Timeline stored_and_restored(const Timeline& t) {
       to_json(KeptSession{.name = "s", .scenario = t.root_scenario(), .branches = t.kept(), .lesson = {}}));
   REQUIRE_MESSAGE(session.ok(), session.error().message);
   Timeline restored(session->scenario);
-  restored.restore(session->branches);
+  std::uint64_t steps = 0;
+  while (!restored.restore(session->branches, steps)) steps += 7;  // in parts, as the page does it
   return restored;
 }
 

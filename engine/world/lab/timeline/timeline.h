@@ -182,8 +182,8 @@ class Timeline {
   Scenario recording(bool trail) const;
 
   // kept() returns all branches to be stored. restore() plays them again on an unused timeline of the same scenario.
-  // digest() tells whether the result is the same. It gives up after `most_steps`, and then returns false and leaves a
-  // timeline that is good for nothing.
+  // digest() tells whether the result is the same. It returns false once it has taken `most_steps` in all. The
+  // timeline is then good only for another restore() of the same branches, which continues.
   KeptBranches kept() const;
   bool restore(const KeptBranches& kept, std::uint64_t most_steps = raft::kNoLimit);
 

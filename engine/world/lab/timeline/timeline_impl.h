@@ -1,0 +1,297 @@
+#pragma once
+// Timeline::Impl: a position in the branches, and the steps that move it and record what is new. Only the sources of
+// Timeline include this.
+
+#include <algorithm>
+#include <utility>
+
+#include "lab/telling/narration_fold.h"
+#include "lab/timeline/branch.h"
+#include "lab/timeline/decisions.h"
+#include "lab/timeline/leader_changes.h"
+#include "lab/timeline/run.h"
+#include "lab/timeline/timeline.h"
+
+namespace raftarium::lab {
+
+struct Timeline::Impl {
+  static constexpr std::size_t kMaxCheckpoints = 64;
+  // Steps between checkpoints. A revision is played in one go while the user waits, and may be replaced at once.
+  static constexpr std::uint64_t kRevisionSpacing = 2048;
+  // Worlds share nearly all of their memory, except the messages in flight in each.
+  static constexpr std::size_t kMaxBytesInFlight = 32U << 20U;
+  static constexpr std::size_t kMaxStoryLines = 20'000;
+  static constexpr std::size_t kMaxMarks = 20'000;
+  static constexpr std::size_t kMaxMessages = 50'000;
+  static constexpr std::size_t kMaxDiskWork = 50'000;
+  static constexpr std::size_t kMaxLogChanges = 4'000;
+  static constexpr sim::TimeUs kLongestSilence = 10'000'000;
+
+  Impl(std::shared_ptr<BranchTree> shared, BranchId at)
+      : tree(std::move(shared)), branches(tree->branches), branch(at), run(*here().checkpoints.front()) {}
+
+  Branch& here() { return branches[branch]; }
+  const Branch& here() const { return branches[branch]; }
+
+  const sim::World& world() const { return run.world(); }
+  bool exists(BranchId id) const { return id < branches.size() && !branches[id].deleted; }
+
+  // Takes one step along the branch: a command of its journal, or the world's next event.
+  void advance_one() {
+    Branch& b = here();
+    if (world().steps() >= b.end_step) {
+      if (b.edition != edition) catch_up();
+      if (const JournalItem* item = run.due(b.journal)) b.actions.before(*item, world());
+      prepare_history();
+    }
+    run.step(b.journal);
+    ++steps_taken;
+    note();
+  }
+
+  // Call this before a step that may be new on its branch.
+  void prepare_history() {
+    const std::pair position(branch, world().moments());
+    if (std::exchange(written_to, position) != position) writer.begin(world());
+  }
+
+  // Another cursor has changed the scenario's texts, which this run still has.
+  void catch_up() {
+    const Position position{world().steps(), world().now_us()};
+    edition = here().edition;
+    seek_step(position);
+  }
+
+  // Adds a branch that plays `scenario` from the beginning, and goes there.
+  void begin_revision(Scenario scenario, BranchId parent) {
+    Branch revision = new_branch(std::make_shared<const Scenario>(std::move(scenario)));
+    branch = static_cast<BranchId>(branches.size());
+    revision.view = {.id = branch, .parent = parent, .revised = true};
+    revision.spacing = kRevisionSpacing;
+    branches.push_back(std::move(revision));
+    run = *here().checkpoints.front();
+  }
+
+  // Makes `outline` the current branch, and plays it as far as it was simulated.
+  void replay(Branch outline) {
+    Branch fresh = new_branch(outline.scenario);
+    fresh.view = outline.view;
+    fresh.fork = outline.fork;
+    fresh.inherited = outline.inherited;
+    fresh.journal = std::move(outline.journal);
+    fresh.edition = edition = here().edition + 1;
+    here() = std::move(fresh);
+    forget_caches();
+    seek_step({outline.end_step, outline.view.end_us});
+    here().view.end_us = outline.view.end_us;
+  }
+
+  // Call this when a branch's past has changed.
+  void forget_caches() {
+    written_to.reset();
+    folded = {};
+    observed.reset();
+    behind.reset();
+  }
+
+  // Records the last step if it is new on this branch.
+  void note() {
+    has_arrived = false;
+    Branch& b = here();
+    if (world().steps() <= b.end_step) return;
+    b.end_step = world().steps();
+    b.view.end_event = world().moments();
+    b.view.end_us = world().now_us();
+    if (!world().events().empty()) {
+      b.moments = run.moments().places();
+      note_waits(run.story_before_moment());
+      for (StoryLine& line : run.story()) b.story.push_back(std::move(line));
+      for (Mark& mark : marks_of(world())) b.marks.push_back(std::move(mark));
+      if (b.actions.note(world())) b.action_marks.reset();
+      note_leader(world(), b.leaders);
+      writer.note(world(), b.history);
+      written_to = {branch, world().moments()};
+      forget_oldest(b.history.log_changes, kMaxLogChanges);
+      trace(world(), b.messages);
+      trace_disks(world(), b.disk_work);
+      trace_rejections(world(), b.rejections);
+      const std::size_t told = b.story.size();
+      forget_oldest(b.story, kMaxStoryLines);
+      b.story_forgotten += told - b.story.size();
+      forget_oldest(b.messages, kMaxMessages);
+      forget_oldest(b.disk_work, kMaxDiskWork);
+      forget_oldest(b.rejections, kMaxMarks);
+      forget_oldest(b.marks, kMaxMarks);
+    }
+    note_waits(run.story_since_moment());
+    if (world().steps() - b.checkpoints.back()->world().steps() >= b.spacing) {
+      b.checkpoints.push_back(std::make_shared<const Run>(run));
+      if (b.checkpoints.size() > kMaxCheckpoints) thin(b);
+      while (b.checkpoints.size() > 2 && in_flight_of(b.checkpoints) > kMaxBytesInFlight) thin(b);
+    }
+  }
+
+  // Records the waits that are new on this branch. They are recorded as they come due, because no event may follow.
+  void note_waits(const std::vector<StoryLine>& waits) {
+    std::vector<StoryLine>& story = here().story;
+    for (const StoryLine& line : waits) {
+      if (story.empty() || story.back().time_us < line.time_us) story.push_back(line);
+    }
+  }
+
+  // Drops the waits that an action between two steps has overtaken.
+  void forget_later_waits() {
+    while (!here().story.empty() && here().story.back().time_us > world().now_us()) {
+      here().story.pop_back();
+      folded = {};
+    }
+  }
+
+  // Limits memory: removes every other checkpoint and doubles the distance between new ones.
+  static void thin(Branch& b) {
+    std::vector<Checkpoint> kept;
+    for (std::size_t i = 0; i < b.checkpoints.size(); i += 2) kept.push_back(b.checkpoints[i]);
+    b.checkpoints = std::move(kept);
+    b.spacing *= 2;
+  }
+
+  bool run_until(sim::TimeUs time_us, std::uint64_t most_steps = raft::kNoLimit) {
+    for (; run.has_due(time_us, here().journal); advance_one()) {
+      if (most_steps-- == 0) return false;
+    }
+    arrive(time_us);
+    return true;
+  }
+
+  // Unlike Run::has_due(), this goes beyond the end of a recording.
+  bool has_step_by(sim::TimeUs time_us) const { return run.next_due_us(here().journal) <= time_us; }
+
+  void arrive(sim::TimeUs time_us) {
+    has_arrived = true;
+    run.advance_to(time_us);
+    note_waits(run.story_since_moment());
+    Branch& b = here();
+    if (world().steps() == b.end_step) b.view.end_us = std::max(b.view.end_us, world().now_us());
+  }
+
+  // The last checkpoint for which `before` holds, or else the start.
+  template <class Before>
+  const Run& checkpoint(const Before& before) const {
+    const Branch& b = here();
+    std::size_t at = b.checkpoints.size() - 1;
+    while (at > 0 && !before(b.checkpoints[at]->world())) --at;
+    return *b.checkpoints[at];
+  }
+
+  template <class Before>
+  void load(const Before& before) {
+    run = checkpoint(before);
+    edition = here().edition;
+  }
+
+  void seek_step(Position position) {
+    load([&](const sim::World& w) { return w.steps() <= position.step && w.now_us() <= position.time_us; });
+    while (world().steps() < position.step) advance_one();
+    run.advance_to(position.time_us);
+  }
+
+  void seek_event(std::uint64_t event) {
+    has_arrived = false;
+    if (event < world().moments() || event == 0) {
+      load([&](const sim::World& w) { return w.moments() < event; });
+    }
+    sim::TimeUs heard_us = world().now_us();
+    while (world().moments() < event && (world().steps() < here().end_step || may_come(heard_us))) {
+      const std::uint64_t before = world().moments();
+      advance_one();
+      if (world().moments() > before) heard_us = world().now_us();
+    }
+  }
+
+  // Whether to wait for another event after the last one at `heard_us`, because a cluster may be silent for ever.
+  bool may_come(sim::TimeUs heard_us) const {
+    return world().now_us() < std::min(heard_us + kLongestSilence, kMaxDurationUs);
+  }
+
+  void seek_time(sim::TimeUs time_us) {
+    time_us = std::max<sim::TimeUs>(time_us, 0);
+    if (time_us < world().now_us()) load([&](const sim::World& w) { return w.now_us() <= time_us; });
+    run_until(time_us);
+  }
+
+  // The world has just executed `item` in the past of this branch, which starts a new branch.
+  void fork(const JournalItem& item, std::uint64_t moments_before) {
+    const Branch& parent = here();
+    Branch child = past_of(parent, item, moments_before, kMaxMessages);
+    child.view = {static_cast<BranchId>(branches.size()),
+                  parent.view.id,
+                  item.time_us,
+                  moments_before,
+                  item.time_us,
+                  moments_before,
+                  describe_last(run.world(), item.command)};
+    branch = child.view.id;
+    branches.push_back(std::move(child));
+  }
+
+  // Returns the first action that the branch does not share with its parent. The parent may have changed, if the
+  // original one was deleted.
+  std::size_t first_own(const Branch& b) const {
+    if (b.view.id == b.view.parent || b.view.revised) return journal_of(*b.scenario).size();
+    const std::vector<JournalItem>& parent = branches[b.view.parent].journal;
+    std::size_t shared = 0;
+    while (shared < b.inherited && shared < parent.size() && b.journal[shared] == parent[shared]) ++shared;
+    return shared;
+  }
+
+  void load_before(const JournalItem& item) {
+    load([&](const sim::World& w) { return w.steps() <= item.step && w.now_us() <= item.time_us; });
+  }
+
+  // Plays up to the action `first`, and creates a child of the current branch that begins with it. Pauses after
+  // `most_steps`. REQUIRES: the position is not after that action.
+  bool fork_again(const JournalItem& first, std::uint64_t most_steps) {
+    for (; world().steps() < first.step && has_step_by(first.time_us); advance_one()) {
+      if (most_steps-- == 0) return false;
+    }
+    fork(first, world().moments());
+    return true;
+  }
+
+  std::shared_ptr<BranchTree> tree;
+  std::vector<Branch>& branches;
+  BranchId branch = 0;
+  Run run;
+  std::uint64_t edition = here().edition;  // of the scenario in `run`
+  std::uint64_t steps_taken = 0;           // on any branch, also again
+  bool has_arrived = false;                // at a time, since the last step
+  // Where restore() continues. The branch after the last one stands for the way to the stored position.
+  struct Restoring {
+    enum class Stage : std::uint8_t { Begin, Fork, Play };
+    std::size_t branch = 0;
+    Stage stage = Stage::Begin;
+  };
+  Restoring restoring;
+  HistoryWriter writer;
+  std::optional<std::pair<BranchId, std::uint64_t>> written_to;  // branch and event that `writer` saw last
+  // The lines from `first` to `last` of that branch, folded for folded_story().
+  struct Folded {
+    StoryFold fold = StoryFold::live();
+    BranchId branch = 0;
+    std::size_t first = 0;
+    std::size_t last = 0;
+  };
+  Folded folded;
+  // A second run that follows the position while decisions() is called.
+  struct Observed {
+    Run run;
+    BranchId branch = 0;
+    DecisionLog log{};
+  };
+  std::optional<Observed> observed;
+  // Where run_at() has stopped. In a long run, the next event is much nearer to it than to a checkpoint.
+  std::optional<Run> behind;
+  std::pair<BranchId, std::uint64_t> behind_on;  // the branch and its edition
+};
+
+}  // namespace raftarium::lab
