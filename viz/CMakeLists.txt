@@ -66,7 +66,7 @@ raftarium_module(
     app/activity.cpp app/answer_activity.cpp app/answer_runner.cpp app/answer_rounds.cpp app/round_card.cpp
     app/app.cpp app/assigned_scenario_activity.cpp app/changed_settings.cpp app/chapter_checker.cpp
     app/catalog.cpp app/comparer.cpp app/counterexample_activity.cpp app/dispatcher.cpp app/document.cpp
-    app/exercise_activity.cpp app/exercising.cpp app/free_play.cpp app/game_activity.cpp
+    app/document_loader.cpp app/exercise_activity.cpp app/exercising.cpp app/free_play.cpp app/game_activity.cpp
     app/imported_tasks.cpp app/known_bugs.cpp app/laboratory_panels.cpp app/lesson_activity.cpp app/level_activity.cpp
     app/notices.cpp app/opener.cpp app/question_activity.cpp app/rule_runner.cpp app/scenario_editor.cpp
     app/search_activity.cpp app/session_manager.cpp app/session_store.cpp app/settings_editor.cpp app/sharing.cpp

@@ -1,7 +1,12 @@
 // Random use of the four views, with Undo, Redo, reload, Back and the address. document_test.cpp has the long version.
 
 import assert from 'node:assert/strict';
-import { suite } from './suite.mjs';
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { scratch } from './published.mjs';
+import { paste } from './steps.mjs';
+import { cli, suite } from './suite.mjs';
 
 const test = suite('document');
 
@@ -94,4 +99,42 @@ test('a counterexample survives a reload with both runs', async ({ open }) => {
   await lab.ready();
   assert.deepEqual(await shown(lab), before);
   assert.equal((await lab.view()).notice, '');
+});
+
+// The link to a document whose only branch has many events in each second.
+function busyLink(seconds) {
+  const file = join(scratch(), 'busy.json');
+  const end = seconds * 1_000_000;
+  const scenario = { raftarium: 8, title: 'Busy', duration: '600s', cluster: { members: 15, tick: '1ms' } };
+  writeFileSync(file, JSON.stringify({ session: 1, name: 'busy', scenario, at: 0, time_us: end, event: 0, digest: '0',
+    branches: [{ parent: 0, name: 'main', end_us: end, end_event: 0, acts: [] }] }));
+  return /#d=\S+/.exec(execFileSync(cli, ['share', file], { encoding: 'utf8' }))[0];
+}
+
+// Follows the link, and calls `meanwhile` in the page as soon as that says that it is busy with it.
+const whileOpening = (lab, link, meanwhile) => lab.page.evaluate(`new Promise((resolve) => {
+  const look = () => {
+    const { notice, scenario } = raftarium.frame().view;
+    if (/^Opening/.test(notice)) resolve(((${meanwhile})(), scenario));
+    else setTimeout(look);
+  };
+  location.hash = ${JSON.stringify(link)};
+  look();
+})`);
+
+test('the page responds while a long link opens, and Back ends that', async ({ open }) => {
+  const [long, tooLong] = [busyLink(10), busyLink(600)];
+  const lab = await open('?scenario=split_brain&paused');
+  assert.equal(await whileOpening(lab, tooLong, () => history.back()), 'split_brain');
+  await lab.until('the notice has gone', ({ view }) => view.notice === '');
+  assert.equal((await lab.view()).scenario, 'split_brain');
+
+  await paste(lab, lab.origin + tooLong);
+  await lab.until('it is refused', ({ view }) => /at most 2,000,000 events/.test(view.notice));
+  assert.equal((await lab.view()).scenario, 'split_brain');
+
+  assert.equal(await whileOpening(lab, long, () => {}), 'split_brain');
+  await lab.until('it is open', ({ frame }) => frame.title === 'Busy' && frame.time_us === 10_000_000);
+  const friend = await open(long);
+  assert.equal((await friend.frame()).digest, (await lab.frame()).digest);
 });

@@ -38,6 +38,7 @@ class App : public CommandSink {
     return opened(opener_.open_text(name, text));
   }
   base::Status open_link(const std::string& link) { return opened(opener_.open_link(link)); }
+  bool prepare_link(const std::string& link) { return opener_.prepare_link(link); }
   HistoryEntry::Outcome visit(const HistoryEntry& entry);
   // A built-in one by its name, or a link.
   base::Status open_experiment(const std::string& name) {

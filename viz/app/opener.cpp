@@ -8,7 +8,6 @@
 #include "base/encoding.h"
 #include "base/text.h"
 #include "classroom/content_runs.h"
-#include "classroom/event_budget.h"
 #include "classroom/former.h"
 #include "classroom/library.h"
 #include "json/given_text.h"
@@ -54,6 +53,24 @@ base::Error without_known_names(base::Error error) {
   return error;
 }
 
+// A file or a link may come from anyone, so it opens outside of any task and is not taken for a built-in scenario.
+base::Result<lab::KeptSession> document_to_open(const classroom::Content& content) {
+  auto session = classroom::document_in(content);
+  if (!session) return session;
+  session->built_in = session->playing = false;
+  session->lesson = {};
+  session->exercise = session->brings = "";
+  return session;
+}
+
+lab::Timeline timeline_of(const lab::KeptSession& session) {
+  lab::Scenario played = session.scenario;
+  played.cluster.hides_mistakes = !session.exercise.empty();
+  lab::Timeline timeline(std::move(played));
+  timeline.restore(session.branches);
+  return timeline;
+}
+
 }  // namespace
 
 base::Status Opener::open_built_in(const std::string& name) {
@@ -94,6 +111,16 @@ base::Status Opener::open_link(const std::string& link) {
       (bench_.timeline().scenario().recording || (parts.fragment.empty() && parts.has("t"))))
     bench_.greet();
   return {};
+}
+
+bool Opener::prepare_link(const std::string& link) {
+  const classroom::Content content = classroom::recognise("shared", link);
+  const auto document =
+      content.kind == classroom::ContentKind::Document ? document_to_open(content) : base::Error{};
+  if (!document) loader_.cancel();
+  const bool has_more = document && loader_.advance(*document);
+  has_more ? bench_.notices().show_progress("Opening the link…") : bench_.notices().end_progress();
+  return has_more;
 }
 
 HistoryEntry::Outcome Opener::visit(const HistoryEntry& entry) {
@@ -329,13 +356,9 @@ void Opener::seek_as_linked(const std::string& link) {
   if (!time_us) bench_.say(time_us.error().message, true);
 }
 
-// A file or a link may come from anyone, so it opens outside of any task and is not taken for a built-in scenario.
 base::Status Opener::open_document(const classroom::Content& content) {
-  auto session = classroom::document_in(content);
+  auto session = document_to_open(content);
   if (!session) return session.error();
-  session->built_in = session->playing = false;
-  session->lesson = {};
-  session->exercise = session->brings = "";
   const lab::Answer* origin = classroom::find_answer(session->name).answer;
   if (base::Status opened = continue_session(std::move(*session), {}, !content.link.empty()); !opened)
     return opened;
@@ -485,11 +508,9 @@ base::Status Opener::continue_session(lab::KeptSession session, const SessionSto
   if (!view)
     return base::Error{"view: expected watch, compare, measure or logs, got \"" +
                        base::printable(session.view) + '"'};
-  lab::Scenario played = session.scenario;
-  played.cluster.hides_mistakes = !session.exercise.empty();
-  lab::Timeline timeline(std::move(played));
-  if (!timeline.restore(session.branches, is_linked ? classroom::EventBudget::kMaxEvents : raft::kNoLimit))
-    return base::Error{"link: " + classroom::EventBudget().refusal() + "; ask for a file instead"};
+  base::Result<lab::Timeline> played = is_linked ? loader_.finish(session) : timeline_of(session);
+  if (!played) return played.error();
+  lab::Timeline& timeline = *played;
   const bool can_return = sessions_.leave();
   if (!session.brings.empty()) bench_.notices().report(catalog_.import_link(session.brings));
   const bool in_lesson = !session.lesson.name.empty() &&

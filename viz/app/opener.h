@@ -13,6 +13,7 @@
 #include "viz/actions/suggestions.h"
 #include "viz/app/answer_runner.h"
 #include "viz/app/catalog.h"
+#include "viz/app/document_loader.h"
 #include "viz/app/session_manager.h"
 #include "viz/app/settings_editor.h"
 #include "viz/app/submission_desk.h"
@@ -57,6 +58,9 @@ class Opener {
   base::Status open_text(const std::string& name, const std::string& text);
   // A shared link, or the part of it after the address.
   base::Status open_link(const std::string& link);
+  // Does a short part of the work of opening this link, and returns whether more is left. Only a notice shows until
+  // the link is opened, which does the rest. Any other link, also an empty one, ends that work.
+  bool prepare_link(const std::string& link);
   // Shows something even if the link has mistakes, and reports them in a notice. The caller begins the welcome.
   HistoryEntry::Outcome visit(const HistoryEntry& entry);
   // Plays without slow motion and without stops at explanations.
@@ -107,6 +111,7 @@ class Opener {
   Comparer& comparer_;
   ViewManager& views_;
   AnswerRunner& answers_;
+  DocumentLoader loader_;
 };
 
 }  // namespace raftarium::viz

@@ -17,7 +17,7 @@ const gradeIsAsked = /[?&]grade\b/.test(location.search); // the address changes
  * @param {import('./typing.mjs').Typing} parts.typing
  * @param {(refused: string) => void} parts.tell shows an error; does nothing for an empty text
  * @param {() => void} parts.wake
- * @param {(link: string) => unknown} parts.prepare loads what this link needs
+ * @param {(link: string) => Promise<boolean>} parts.prepare loads what this link needs; false if the user has left
  */
 export function connectFiles({ program, link, logs, aside, typing, tell, wake, prepare }) {
   const overlay = document.getElementById('drop');
@@ -57,8 +57,7 @@ export function connectFiles({ program, link, logs, aside, typing, tell, wake, p
     const text = whole.trim();
     const shared = text.length <= mostBytes && program.linkInPasted(text);
     if (shared) {
-      await prepare(shared);
-      tell(open('shared', shared, shared));
+      if (await prepare(shared)) tell(open('shared', shared, shared));
     } else if (link.view === 'logs' && !text.startsWith('{') && !program.writes()) {
       program.pasteTable(whole);
       wake();

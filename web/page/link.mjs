@@ -21,6 +21,7 @@ import { keepsSessions, recall, remember, sessionIn } from './memory.mjs';
  */
 
 const hasContent = (fragment) => /^#\w=/.test(fragment);
+const sessionOf = (entry) => entry.session ?? recall(`visit session ${entry.id}`);
 const ofView = ['stage', 'tab', 'side', 'server', 'link', 'message', 'request', 'entry', 'with', 'compare', 'answer',
   'rule', 'setting', 'q', 'course', 'disks', 'controls'];
 const ofAssignment = ['set', 'title', 'id', 'count', 'turns'];
@@ -84,6 +85,18 @@ export class Link {
     return !at && !file && !welcomes && recall('met') && keepsSessions() ? 0 : undefined;
   }
 
+  // The link that follow() would open. Empty if a session takes its place.
+  get toFollow() {
+    return this.#session === undefined ? this.at : '';
+  }
+
+  // The same for travel().
+  get toTravel() {
+    const { state } = history;
+    if (!state) return location.search + location.hash;
+    return state.id === this.#here.id || sessionOf(state) ? '' : state.at;
+  }
+
   // Does what the link says. Errors are reported, and the valid parts still apply.
   follow(program) {
     const { at, id, file, view, came, welcomes } = this.#here;
@@ -115,7 +128,7 @@ export class Link {
       this.#follows = true;
       program.close();
       this.setTitle('');
-      this.#here = { ...state, session: state.session ?? recall(`visit session ${state.id}`) };
+      this.#here = { ...state, session: sessionOf(state) };
       this.presents();
       this.#toMoment();
       this.follow(program);

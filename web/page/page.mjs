@@ -18,6 +18,7 @@ import { Logs } from './logs.mjs';
 import { recall, remember, threat } from './memory.mjs';
 import { Pointers } from './pointers.mjs';
 import { Preferences } from './preferences.mjs';
+import { prepareLink } from './prepare.mjs';
 import { Program } from './program.mjs';
 import { InputQueue } from './queue.mjs';
 import { askForGraphics, Screen } from './screen.mjs';
@@ -155,6 +156,7 @@ async function run() {
     );
   }
   if (lacksChapters(link.at)) await loadChapters();
+  await prepareLink(program, link.toFollow, () => splash.say('Opening the link'));
   link.follow(program);
   performance.mark('raftarium:world');
   screen = new Screen(canvas, shown, (gone) => (gone ? tellGraphicsGone(program, sharing) : takeTroubleBack()));
@@ -177,13 +179,17 @@ async function run() {
   const aside = new Aside({ shown, laboratory, screen, preferences, link, calls: { ...calls, reproduce } });
   const logs = new Logs(shown, aside);
   const tell = (refused) => refused && shown.say(refused, true);
-  const prepare = (address) => lacksChapters(address) && loadChapters();
+  // Returns false if the link is no longer wanted.
+  const prepare = async (address, query = address) => {
+    if (lacksChapters(query)) await loadChapters();
+    return prepareLink(program, address, wake);
+  };
   connectFiles({ program, link, logs, aside, typing, tell, wake, prepare });
   const travel = async () => {
     aside.leave();
     sharing.close();
     closeDialogs();
-    if (lacksChapters(location.search)) await loadChapters();
+    if (!await prepare(link.toTravel, location.search)) return;
     link.travel(program);
     wake();
     if (link.aside) tell(await logs.openAgain());

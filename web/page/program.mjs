@@ -61,6 +61,12 @@ export class Program {
     return this.#module.UTF8ToString(this.#module._open_link());
   }
 
+  // Does a short part of the work of opening a link, and returns whether more is left.
+  prepareLink(link) {
+    this.#give(link);
+    return Boolean(this.#module._prepare_link());
+  }
+
   // Shows an entry of the history (viz::HistoryEntry), and returns the outcome.
   visit(link, { session = -1, lostSession, hasFile, welcomes, greets }) {
     this.#give(link);

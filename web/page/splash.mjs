@@ -56,6 +56,10 @@ export class Splash {
     this.#state.textContent = share < 1 ? `Loading the laboratory: ${percent} %` : 'Starting';
   }
 
+  say(state) {
+    this.#state.textContent = state;
+  }
+
   done() {
     this.#splash.classList.add('done');
   }

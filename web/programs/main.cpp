@@ -128,6 +128,7 @@ EMSCRIPTEN_KEEPALIVE int visit(int session, bool lost_session, bool has_file, bo
   return static_cast<int>(app().visit({surface().in, place, lost_session, has_file, welcomes, greets}));
 }
 EMSCRIPTEN_KEEPALIVE const char* open_link() { return why_not(app().open_link(std::string(surface().in))); }
+EMSCRIPTEN_KEEPALIVE bool prepare_link() { return app().prepare_link(std::string(surface().in)); }
 EMSCRIPTEN_KEEPALIVE void show_again() { app().show_again(std::string(surface().in)); }
 EMSCRIPTEN_KEEPALIVE void paste_table() { app().paste_table(std::string(surface().in)); }
 

@@ -94,6 +94,7 @@ void BrowserTab::follow() {
   } else if (entry.address.empty() && !entry.file && !entry.welcomes && has_met && !session_in(1).empty()) {
     session = 0;
   }
+  while (app().prepare_link(session ? "" : entry.address)) continue;
   follows_ = true;
   report_ = {};
   const bool has_file = entry.file && !session && app().open_text(entry.file->name, entry.file->text).ok();
