@@ -33,8 +33,9 @@ std::optional<std::uint64_t> next_event_where(const lab::Timeline& timeline, con
   return std::nullopt;
 }
 
-// Timeline::seek_event() gives up after a silence.
+// Timeline::seek_event() gives up after a silence, and does not rewind the time since the last event.
 void seek_found_event(lab::Timeline& timeline, std::uint64_t event) {
+  if (event == timeline.event_count()) timeline.step_back();
   timeline.seek_event(event);
   while (timeline.event_count() < event && timeline.now_us() < lab::kMaxDurationUs)
     timeline.seek_event(event);

@@ -311,6 +311,19 @@ TEST_SUITE("pointer") {
     EXPECT(screen.frame().time_us == 0);
   }
 
+  TEST_CASE("step back goes back from any time between two events") {
+    Screen screen;
+    REQUIRE(screen.app().open("first_election").ok());
+    screen.app().set_playing(false);
+    screen.draw(2);
+    for (std::int64_t time_us = 1'001; time_us < 400'000; time_us += 7'000) {
+      CAPTURE(time_us);
+      screen.app().workbench().timeline().seek_time(time_us);
+      screen.click("transport.back");
+      EXPECT(screen.frame().time_us < time_us);
+    }
+  }
+
   TEST_CASE("acting in the past makes a branch, and the old future stays available") {
     ClusterUnderPointer cluster;
     const std::uint64_t end = cluster.frame().event;
