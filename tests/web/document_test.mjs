@@ -138,3 +138,15 @@ test('the page responds while a long link opens, and Back ends that', async ({ o
   const friend = await open(long);
   assert.equal((await friend.frame()).digest, (await lab.frame()).digest);
 });
+
+test('a link that replaces another while the page is loading is the one that opens', async ({ open }) => {
+  const [short, tooLong] = [busyLink(1), busyLink(600)];
+  const lab = await open('?scenario=split_brain&paused');
+  await lab.page.goto(lab.origin + tooLong);
+  await lab.page.getByText('Opening the link').waitFor();
+  await lab.page.goto(lab.origin + short);
+  await lab.ready();
+  const { title, time_us } = await lab.frame();
+  assert.deepEqual([title, time_us], ['Busy', 1_000_000]);
+  assert.doesNotMatch((await lab.view()).notice, /at most/);
+});

@@ -85,6 +85,14 @@ export class Link {
     return !at && !file && !welcomes && recall('met') && keepsSessions() ? 0 : undefined;
   }
 
+  // Called before follow(), because the user may have gone to another entry while the page was loading.
+  catchUp() {
+    const { state } = history;
+    if (state?.id === this.#here.id) return;
+    this.#here = state ? { ...state, session: sessionOf(state) } : entryOfAddress();
+    this.#toMoment();
+  }
+
   // The link that follow() would open. Empty if a session takes its place.
   get toFollow() {
     return this.#session === undefined ? this.at : '';

@@ -155,8 +155,12 @@ async function run() {
       'The laboratory and its search need it. Turn on hardware acceleration in the settings, or try another browser.',
     );
   }
-  if (lacksChapters(link.at)) await loadChapters();
-  await prepareLink(program, link.toFollow, () => splash.say('Opening the link'));
+  for (let address = ''; address !== location.href;) {
+    address = location.href;
+    link.catchUp();
+    if (lacksChapters(link.at)) await loadChapters();
+    await prepareLink(program, link.toFollow, () => splash.say('Opening the link'));
+  }
   link.follow(program);
   performance.mark('raftarium:world');
   screen = new Screen(canvas, shown, (gone) => (gone ? tellGraphicsGone(program, sharing) : takeTroubleBack()));
