@@ -15,6 +15,10 @@ bool is_press(const ImGuiInputEvent& event) {
 
 bool is_modifier(ImGuiKey key) { return ImGui::IsLRModKey(key) || (key & ImGuiMod_Mask_) != 0; }
 
+bool releases_modifier(const ImGuiInputEvent& event) {
+  return event.Type == ImGuiInputEventType_Key && !event.Key.Down && is_modifier(event.Key.Key);
+}
+
 ImGuiID hook(ImGuiContext* context, ImGuiContextHookType when, ImGuiContextHookCallback what, void* whose) {
   ImGuiContextHook hook;
   hook.Type = when;
@@ -53,12 +57,23 @@ bool HeldKeys::may_pass(const ImGuiInputEvent& event) const {
 // Takes held keys out of the queue only while Dear ImGui reads it, because it looks there to see which keys are down.
 void HeldKeys::take_out() {
   bool wait = on_;
+  // A text field sees the modifiers as they are after a picture's last event. So when one is released after a key
+  // was pressed, that and all later events wait for the next picture.
+  const bool has_field = context_->WantTextInputNextFrame == 1;
+  bool has_press = false;
+  bool is_cut = false;
   const auto waits = [&](const ImGuiInputEvent& event) {
+    is_cut = is_cut || (has_field && has_press && releases_modifier(event));
+    if (is_cut) {
+      held_.push_back(event);
+      return true;
+    }
     if (!is_typed(event)) return false;
     if (wait && !may_pass(event)) {
       held_.push_back(event);
       return true;
     }
+    has_press = has_press || (is_press(event) && !is_modifier(event.Key.Key));
     // Text typed after a Tab belongs to the field that the Tab leads to.
     wait = wait || (is_press(event) && event.Key.Key == ImGuiKey_Tab);
     return false;

@@ -1,6 +1,6 @@
 #pragma once
 // HeldKeys: holds keys back while a text field waits for the keyboard, so that fast typing reaches the field
-// completely and in order, even if pictures are slow.
+// completely, in order and with its modifiers, even if pictures are slow.
 
 #include <imgui_internal.h>
 

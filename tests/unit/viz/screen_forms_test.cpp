@@ -55,6 +55,27 @@ struct Writing : Screen {
 
 TEST_SUITE("forms on the screen") {
   // All keys are pressed before the first picture is drawn; `real_s` is the time for each picture after that.
+  TEST_CASE("a text field takes a shortcut if Ctrl is up again before the next picture") {
+    Screen screen;
+    REQUIRE(screen.app().open("first_election").ok());
+    screen.draw(2);
+    screen.key(ImGuiKey_G);
+    screen.draw(3);
+    screen.type("vote");
+    REQUIRE(screen.view("search") == "vote");
+    ImGuiIO& io = ImGui::GetIO();
+    for (const ImGuiKey key : {ImGuiKey_A, ImGuiKey_C, ImGuiKey_V, ImGuiKey_V}) {
+      io.AddKeyEvent(ImGuiMod_Ctrl, true);
+      screen.draw(1);
+      io.AddKeyEvent(key, true);
+      io.AddKeyEvent(ImGuiMod_Ctrl, false);
+      io.AddKeyEvent(key, false);
+      screen.draw(3);
+    }
+    EXPECT(screen.view("search") == "votevote");
+    EXPECT_FALSE(io.KeyCtrl);
+  }
+
   TEST_CASE("fast typing arrives completely and in order") {
     for (const double real_s : {0.01, 0.1}) {
       CAPTURE(real_s);
