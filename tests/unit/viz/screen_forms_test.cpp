@@ -54,7 +54,6 @@ struct Writing : Screen {
 }  // namespace
 
 TEST_SUITE("forms on the screen") {
-  // All keys are pressed before the first picture is drawn; `real_s` is the time for each picture after that.
   TEST_CASE("a text field takes a shortcut if Ctrl is up again before the next picture") {
     Screen screen;
     REQUIRE(screen.app().open("first_election").ok());
@@ -76,6 +75,7 @@ TEST_SUITE("forms on the screen") {
     EXPECT_FALSE(io.KeyCtrl);
   }
 
+  // All keys are pressed before the first picture is drawn; `real_s` is the time for each picture after that.
   TEST_CASE("fast typing arrives completely and in order") {
     for (const double real_s : {0.01, 0.1}) {
       CAPTURE(real_s);
