@@ -68,7 +68,8 @@ raftarium_module(
     app/catalog.cpp app/comparer.cpp app/counterexample_activity.cpp app/dispatcher.cpp app/document.cpp
     app/document_loader.cpp app/exercise_activity.cpp app/exercising.cpp app/free_play.cpp app/game_activity.cpp
     app/imported_tasks.cpp app/known_bugs.cpp app/laboratory_panels.cpp app/lesson_activity.cpp app/level_activity.cpp
-    app/notices.cpp app/opener.cpp app/question_activity.cpp app/rule_runner.cpp app/scenario_editor.cpp
+    app/notices.cpp app/opener.cpp app/question_activity.cpp app/rule_runner.cpp app/run_loader.cpp
+    app/scenario_editor.cpp
     app/search_activity.cpp app/session_manager.cpp app/session_store.cpp app/settings_editor.cpp app/sharing.cpp
     app/step_player.cpp app/student_work.cpp app/student_rounds.cpp app/submission_activity.cpp
     app/submission_desk.cpp app/task_runner.cpp

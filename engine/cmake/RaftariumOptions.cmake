@@ -89,6 +89,16 @@ if(RAFTARIUM_SANITIZE)
   add_link_options(-fsanitize=${RAFTARIUM_SANITIZE})
 endif()
 
+# For code that has coroutines.
+set(RAFTARIUM_COROUTINE_FLAGS)
+if(EMSCRIPTEN)
+  # Version 3.1.6 has only <experimental/coroutine>.
+  set(RAFTARIUM_COROUTINE_FLAGS -Wno-unknown-warning-option -Wno-deprecated-experimental-coroutine)
+elseif(RAFTARIUM_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
+  # This check fails to compile in clang 14: "Cannot represent a difference across sections".
+  set(RAFTARIUM_COROUTINE_FLAGS -fno-sanitize=function)
+endif()
+
 # For code that no step of a world runs: small in the page, and quick to build with sanitizers.
 set(RAFTARIUM_SMALL_FLAGS)
 if(EMSCRIPTEN)

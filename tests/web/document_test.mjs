@@ -139,6 +139,37 @@ test('the page responds while a long link opens, and Back ends that', async ({ o
   assert.equal((await friend.frame()).digest, (await lab.frame()).digest);
 });
 
+test('the page responds while a link leads to a late step of a long lesson or chapter', async ({ open }) => {
+  const block = (json) => `\`\`\`raftarium\n${JSON.stringify(json)}\n\`\`\`\n`;
+  const scenario = block({ raftarium: 8, title: 'Busy', duration: '90s', cluster: { members: 15 } });
+  const until = 'time >= 55s';
+  const steps = [{ until: 'leaders == 1', say: 'Early.' }, { until, say: 'Late.' }]
+    .map((step) => ({ ...step, check: 'leaders == 1' }));
+  for (const [name, step, text] of [
+    ['lesson', 3, `# Busy\n## One\nSo.\n${scenario}## Two\nSo.\n${block({ button: 'Go', until })}## Late.\nSo.\n`],
+    ['chapter', 2, `# Busy\n## Does it last?\n**It does.**\n${scenario}${block({ steps })}`],
+  ]) {
+    const file = join(scratch(), `${name}.md`);
+    writeFileSync(file, text);
+    const [fragment] = /#t=\S+/.exec(execFileSync(cli, ['share', file], { encoding: 'utf8', stdio: 'pipe' }));
+    const lab = await open('?answer=figure-8&paused');
+    const seen = await lab.page.evaluate((link) => new Promise((resolve) => {
+      let waits = 0;
+      const look = () => {
+        const { view, frame } = window.raftarium.frame();
+        if (/^Preparing/.test(view.notice)) waits += 1;
+        else if (frame.time_us >= 55e6) return resolve({ waits, title: view.card.title });
+        return requestAnimationFrame(look);
+      };
+      history.pushState(null, '', link);
+      dispatchEvent(new PopStateEvent('popstate'));
+      look();
+    }), `?lesson=${name}&step=${step}${fragment}`);
+    assert.ok(seen.waits >= 3, `${name}: ${seen.waits} frames`);
+    assert.equal(seen.title, 'Late.');
+  }
+});
+
 test('a link that replaces another while the page is loading is the one that opens', async ({ open }) => {
   const [short, tooLong] = [busyLink(1), busyLink(600)];
   const lab = await open('?scenario=split_brain&paused');

@@ -35,15 +35,25 @@ void Playback::slow_down(std::int64_t left_us, double least_s) {
 }
 
 void Playback::aim_at(const lab::Timeline& timeline, std::int64_t stop_us, double most_s, double least_s) {
+  if (lacks_aim(stop_us)) aim_in_parts(lab::Timeline(timeline.state()), stop_us, most_s, least_s).finish();
+}
+
+lab::Resumable<> Playback::aim_in_parts(lab::Timeline copy, std::int64_t stop_us, double most_s,
+                                        double least_s) {
   constexpr double kTrialFrameS = 0.1;
   constexpr int kMaxTrialFrames = 600;
-  if (speed_ != kAutoSpeed || (aim_ && aim_->stop_us == stop_us)) return;
-  lab::Timeline copy(timeline.state());
+  constexpr std::uint64_t kStepsAtOnce = 1000;
   AutoSpeed trial;
   int frames = 0;
-  for (; copy.now_us() < stop_us && frames < kMaxTrialFrames; ++frames)
-    copy.run_until(std::min<std::int64_t>(
-        stop_us, copy.now_us() + std::llround(trial.advance(copy, kTrialFrameS, stop_us))));
+  for (; copy.now_us() < stop_us && frames < kMaxTrialFrames; ++frames) {
+    const std::int64_t to_us = std::min<std::int64_t>(
+        stop_us, copy.now_us() + std::llround(trial.advance(copy, kTrialFrameS, stop_us)));
+    for (bool has_arrived = false; !has_arrived;) {
+      const std::uint64_t before = copy.world().steps();
+      has_arrived = copy.run_until(to_us, kStepsAtOnce);
+      co_yield 2 * (copy.world().steps() - before);  // `trial` has looked ahead at them too
+    }
+  }
   auto_ = {};
   const double trial_s = std::max(1, frames) * kTrialFrameS;
   aim_ = Aim{stop_us, trial_s / std::clamp(trial_s, least_s, most_s), most_s};

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string_view>
 
+#include "lab/timeline/resumable.h"
 #include "viz/actions/auto_speed.h"
 
 namespace raftarium::viz {
@@ -61,6 +62,12 @@ class Playback {
   // Until the next pause, automatic speed hurries as much as it must to reach `stop_us` within `most_s` seconds,
   // or slows down to take `least_s`.
   void aim_at(const lab::Timeline& timeline, std::int64_t stop_us, double most_s, double least_s = 0);
+  // Whether aim_at() would have to play a trial run.
+  bool lacks_aim(std::int64_t stop_us) const {
+    return speed_ == kAutoSpeed && !(aim_ && aim_->stop_us == stop_us);
+  }
+  // Plays that trial in a copy of the timeline.
+  lab::Resumable<> aim_in_parts(lab::Timeline copy, std::int64_t stop_us, double most_s, double least_s);
   void drop_aim() { aim_.reset(); }
 
   // Slow motion: for the next two real seconds time runs at a tenth of its speed.

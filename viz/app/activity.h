@@ -73,6 +73,11 @@ class Activity : public FrameFilter {
   virtual std::string refusal(const sim::Command& /*command*/) const { return {}; }
   virtual void acted(const sim::Command& command, bool on_new_branch);
 
+  // True if time and the user's commands have to wait for the jobs of Workbench::loader().
+  virtual bool waits_for_loader() const { return false; }
+  // Its jobs have spent the loader's budget, and were dropped.
+  virtual void too_long(const std::string& /*refusal*/) {}
+
   // Each picture: before time goes on, and after it.
   virtual void begin_picture(double /*real_s*/) {}
   virtual void follow() {}

@@ -15,6 +15,16 @@ namespace {
 
 constexpr const char* kToContents = "Course";
 
+std::size_t step_of(const classroom::PlayedAnswer& played) {
+  return played.position.step.value_or(classroom::first_stop(*played.spec, played.position.variant).step);
+}
+
+// The end of the position's step, or else its beginning.
+classroom::StepEnd first_shown(const classroom::PlayedAnswer& played, bool is_at_end) {
+  const std::size_t ended = played.is_at_opening() ? 0 : step_of(played) + (is_at_end ? 1 : 0);
+  return ended == 0 ? classroom::StepEnd{played.run.from_us} : played.run.ends[ended - 1];
+}
+
 }  // namespace
 
 Activity::Task AnswerActivity::task() const {
@@ -25,9 +35,13 @@ Activity::Task AnswerActivity::task() const {
 void AnswerActivity::begin() {
   had_rows_ = bench().selection().stage.rows;
   bench().playback().set_speed(kAutoSpeed);
-  open_run();
   presents_ = bench().selection().presenting;
-  if (played_) return approach(position().step ? Arrival::AtOnce : Arrival::Plays);
+  if (opening_) {
+    bench().loader().add(open_first_run());
+    if (!played_ && !is_unplayable_) show_without_run();
+    return;
+  }
+  open_cluster(lab::Timeline(new_cluster()));
   if (const lab::Answer* board = host_.search ? board_before() : nullptr) {
     if (const auto scenario = classroom::scenario_of_answer(*board, board->run->variants.front()))
       begin_search(scenario->cluster);
@@ -48,12 +62,40 @@ const lab::Answer* AnswerActivity::board_before() const {
   return is_ending ? std::prev(card_.answer) : nullptr;
 }
 
-// Also takes back what the user has done.
-void AnswerActivity::open_run() {
-  bench().load(!played_              ? kNewClusterName
+lab::Resumable<> AnswerActivity::open_first_run() {
+  classroom::NearestAnswer nearest = co_await Opening(std::move(*opening_));
+  if (!nearest.played) co_return fail(nearest.played.error().message);
+  const Arrival arrival = nearest.played->position.step ? Arrival::AtOnce : Arrival::Plays;
+  co_await open_run(std::move(*nearest.played), arrival);
+  bench().notices().report(nearest.mistake);
+}
+
+// The stage has the run's cluster at its start.
+void AnswerActivity::show_without_run() {
+  auto scenario = classroom::scenario_of_answer(*card_.answer, card_.variant());
+  open_cluster(lab::Timeline(scenario ? std::move(*scenario) : new_cluster()));
+  enter(Phase::Ready);
+}
+
+void AnswerActivity::fail(const std::string& why) {
+  bench().playback().pause();
+  if (!played_) {
+    is_unplayable_ = true;
+    show_without_run();
+  }
+  bench().say(why, true);
+}
+
+void AnswerActivity::too_long(const std::string& refusal) {
+  fail(classroom::name_in_errors(*card_.answer) + ": " + refusal);
+}
+
+void AnswerActivity::open_cluster(lab::Timeline cluster) {
+  const bool has_run = card_.answer->run.has_value();
+  bench().load(!has_run              ? kNewClusterName
                : card_.is_built_in() ? card_.answer->id
                                      : card_.reading->name,
-               played_ ? played_->run.scenario : new_cluster(), !played_);
+               std::move(cluster), !has_run);
   bench().notices().dismiss();  // a run may have dangerous settings on purpose
   Selection& selection = bench().selection();
   selection.clear();
@@ -61,22 +103,36 @@ void AnswerActivity::open_run() {
   selection.dock.high = false;  // a phone begins with the run, not the text
   selection.guide.mode = Guidance::Mode::Answer;
   bench().sight() = Sight::nothing();
-  if (played_) arrange_for_answer(spec(), stop().variant, selection);
+  if (has_run)
+    arrange_for_answer(played_ ? spec() : card_.spec(), (played_ ? position() : card_.position).variant,
+                       selection);
 }
 
-void AnswerActivity::go(classroom::AnswerPosition to, Arrival arrival) {
+// Also takes back what the user has done.
+lab::Resumable<> AnswerActivity::open_run(classroom::PlayedAnswer played, Arrival arrival) {
+  lab::Timeline cluster(played.run.scenario);
+  const sim::TimeUs time_us = first_shown(played, arrival == Arrival::AtOnce).time_us;
+  co_await classroom::run_until_in_parts(cluster, time_us - 1);
+  played_ = std::move(played);
+  open_cluster(std::move(cluster));
+  co_await approach(arrival);
+}
+
+lab::Resumable<> AnswerActivity::play_to(classroom::AnswerPosition to, Arrival arrival) {
   const bool is_same_run = to.variant == position().variant && to.moves == position().moves &&
                            to.off == position().off && to.step;
   if (is_same_run) {
     played_->position = std::move(to);
-  } else if (auto played = classroom::play_answer(*card_.answer, std::move(to))) {
-    played_ = std::move(*played);
-  } else {
-    bench().playback().pause();
-    return bench().say(played.error().message, true);
+    if (phase() == Phase::Detour) co_return co_await open_run(*played_, arrival);
+    co_return co_await approach(arrival);
   }
-  if (!is_same_run || phase() == Phase::Detour) open_run();
-  approach(arrival);
+  auto played = co_await classroom::play_answer_in_parts(*card_.answer, std::move(to));
+  if (!played) co_return fail(played.error().message);
+  co_await open_run(std::move(*played), arrival);
+}
+
+void AnswerActivity::go(classroom::AnswerPosition to, Arrival arrival) {
+  bench().loader().add(play_to(std::move(to), arrival));
 }
 
 void AnswerActivity::go(classroom::AnswerStop to, Arrival arrival) {
@@ -90,24 +146,17 @@ void AnswerActivity::go(classroom::AnswerStop to, Arrival arrival) {
 }
 
 // Brings the open run to the position.
-void AnswerActivity::approach(Arrival arrival) {
-  const classroom::AnswerRun& run = played_->run;
-  if (played_->is_at_opening()) {
-    timeline().seek_time(run.from_us);
-    return enter(Phase::Ready);
-  }
-  if (!position().step) played_->position.step = classroom::first_stop(spec(), stop().variant).step;
+lab::Resumable<> AnswerActivity::approach(Arrival arrival) {
+  const classroom::StepEnd shown = first_shown(*played_, arrival == Arrival::AtOnce);
+  co_await classroom::run_until_in_parts(timeline(), shown.time_us - 1);
+  classroom::seek_step_end(timeline(), shown);
+  if (played_->is_at_opening()) co_return enter(Phase::Ready);
+  played_->position.step = step_of(*played_);
   // Already while its last step plays, because a reload goes to that step's end.
   if (is_round() && scene_of(*played_, false) == RoundScene::Question && stop().variant != spec().usual)
     played_->position.tried.insert(stop().variant);
   played_->check_invariants();
-  if (arrival == Arrival::AtOnce) {
-    classroom::seek_step_end(timeline(), target());
-    return arrive();
-  }
-  classroom::seek_step_end(timeline(),
-                           step() == 0 ? classroom::StepEnd{run.from_us} : run.ends[step() - 1]);
-  enter(Phase::Running);
+  arrival == Arrival::AtOnce ? arrive() : enter(Phase::Running);
 }
 
 void AnswerActivity::skip_to(std::size_t step) {
@@ -171,7 +220,11 @@ Card AnswerActivity::make_card() const {
   card.part_of = card_.answer->question;
   card.finishes = phase() == Phase::Over && card_.is_solved;
   card.button = card.finishes ? label_of_finish() : text::kNext;
-  if (phase() == Phase::Detour) {
+  if (lacks_run()) {
+    card.title = is_unplayable_ ? "This run cannot be played." : "The run is not ready yet.";
+    card.busy = !is_unplayable_;
+    if (is_unplayable_) card.button = label_of_finish();
+  } else if (phase() == Phase::Detour) {
     card.title = "This run is now yours.";
     const bool has_script =
         std::any_of(played_->run.scenario.actions.begin(), played_->run.scenario.actions.end(),
@@ -235,6 +288,7 @@ void AnswerActivity::show_step() {
 
 void AnswerActivity::next() {
   watch_user();
+  if (lacks_run()) return finish();
   if (next_in_round()) return;
   if (phase() == Phase::Ready) return played_ ? go(stop(), Arrival::Plays) : arrive();
   if (phase() == Phase::Stopped) return go(next_move().to, Arrival::Plays);
@@ -329,13 +383,13 @@ void AnswerActivity::follow() {
   if (is_round()) show_promise();
   const bool presents = bench().selection().presenting;
   if (std::exchange(presents_, presents) == presents) return;
-  if (!played_ || phase() == Phase::Stopped || phase() == Phase::Over) return arrive();
+  if (!card_.answer->run || phase() == Phase::Stopped || phase() == Phase::Over) return arrive();
   show_step();
 }
 
 void AnswerActivity::trim(Frame& frame) const {
   frame.scenario_description.clear();
-  if (played_ && (phase() == Phase::Stopped || phase() == Phase::Over))
+  if (played_ && !bench().is_loading() && (phase() == Phase::Stopped || phase() == Phase::Over))
     mark_answer_step(played_->variant().steps[step()], frame);
   if (phase() == Phase::Ready) frame.decision.reset();
   const auto& hidden = bench().selection().guide.round;
@@ -357,13 +411,16 @@ void AnswerActivity::trim(Frame& frame) const {
 
 std::string AnswerActivity::link_to(const classroom::AnswerPosition& position) const {
   const bool is_first = card_.reading == nullptr || card_.reading->answers.front().answer == card_.answer;
-  const bool is_at_start = !played_ || (stop() == classroom::AnswerStop{spec().usual, 0} && !is_round());
+  const auto& run = card_.answer->run;
+  const classroom::AnswerStop at =
+      played_ ? stop() : classroom::AnswerStop{position.variant, position.step.value_or(0)};
+  const bool is_at_start = !run || (at == classroom::AnswerStop{run->usual, 0} && !run->is_round());
   return (is_first ? "" : "&answer=" + card_.answer->id) +
          (is_at_start ? "" : classroom::to_link(*card_.answer, position));
 }
 
 std::string AnswerActivity::position_in_link() const {
-  return link_to(played_ ? position() : classroom::AnswerPosition());
+  return link_to(played_ ? position() : card_.position);
 }
 
 // Somebody else has not solved the puzzle, seen a hint or tried an option.

@@ -19,10 +19,12 @@ namespace raftarium::viz {
 
 class AnswerActivity final : public StepPlayer {
  public:
-  // `played`: the answer at the position to begin with; nullopt if it is only text.
+  using Opening = lab::Resumable<classroom::NearestAnswer>;
+
+  // `opening` plays the answer to the card's position; nullopt if it is only text.
   AnswerActivity(Workbench& bench, StudentWork& work, const Host& host, AnswerCard card,
-                 std::optional<classroom::PlayedAnswer> played)
-      : StepPlayer(bench), work_(work), host_(host), card_(std::move(card)), played_(std::move(played)) {}
+                 std::optional<Opening> opening)
+      : StepPlayer(bench), work_(work), host_(host), card_(std::move(card)), opening_(std::move(opening)) {}
 
   Task task() const override;
   void begin() override;
@@ -46,6 +48,7 @@ class AnswerActivity final : public StepPlayer {
   bool takes_command(const sim::Command& command) override;
   void acted(const sim::Command& command, bool on_new_branch) override;
   void reverted() override;
+  void too_long(const std::string& refusal) override;
   void searched(const std::string& report, bool done) override;
 
   void begin_picture(double real_s) override;
@@ -69,7 +72,12 @@ class AnswerActivity final : public StepPlayer {
   bool is_open_board() const { return played_ && played_->is_open_board(); }
   // The open board that this answer follows, as the ending of its story. Null for other answers.
   const lab::Answer* board_before() const;
-  void open_run();
+  // True until its run is ready, and for good if that cannot be played.
+  bool lacks_run() const { return card_.answer->run && !played_; }
+  lab::Resumable<> open_first_run();
+  void show_without_run();
+  void fail(const std::string& why);
+  void open_cluster(lab::Timeline cluster);
   Card make_card() const;
   std::string link_to(const classroom::AnswerPosition& position) const;
   const char* label_of_finish() const;
@@ -90,7 +98,10 @@ class AnswerActivity final : public StepPlayer {
   // Stays, and says why, if a teacher's run cannot be played.
   void go(classroom::AnswerPosition to, Arrival arrival);
   void go(classroom::AnswerStop to, Arrival arrival);
-  void approach(Arrival arrival);
+  // These are jobs for the loader. The last run stays until the next one is ready.
+  lab::Resumable<> play_to(classroom::AnswerPosition to, Arrival arrival);
+  lab::Resumable<> open_run(classroom::PlayedAnswer played, Arrival arrival);
+  lab::Resumable<> approach(Arrival arrival);
 
   // answer_rounds.cpp. The functions that return a bool say whether they have dealt with the button.
   std::optional<RoundScene> scene() const;  // nullopt outside of a round, and in a detour
@@ -105,6 +116,8 @@ class AnswerActivity final : public StepPlayer {
   bool is_stranger() const;
   void arrive_in_round();
   void go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from);
+  lab::Resumable<> play_moves(classroom::AnswerPosition to, std::size_t shown_from);
+  lab::Resumable<> play_solution();
   void play_consequences(double real_s);
   void pace_detour(bool starts_anew);
   void show_promise();
@@ -112,9 +125,11 @@ class AnswerActivity final : public StepPlayer {
   StudentWork& work_;
   const Host& host_;
   AnswerCard card_;
+  std::optional<Opening> opening_;
   std::optional<classroom::PlayedAnswer> played_;
-  bool had_rows_ = false;  // the user's own arrangement
-  bool presents_ = false;  // when the card was made
+  bool is_unplayable_ = false;  // its first run
+  bool had_rows_ = false;       // the user's own arrangement
+  bool presents_ = false;       // when the card was made
 
   // Of a round. They are not part of its position.
   std::size_t highlighted_ = 0;  // index in PlayedAnswer::options()

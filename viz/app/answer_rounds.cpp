@@ -58,8 +58,12 @@ bool AnswerActivity::offers_search() const {
 void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from) {
   to.moves = std::move(moves);
   to.step = to.first = std::nullopt;
-  auto played = classroom::play_answer(*card_.answer, std::move(to));
-  if (!played) return bench().say(played.error().message, true);
+  bench().loader().add(play_moves(std::move(to), shown_from));
+}
+
+lab::Resumable<> AnswerActivity::play_moves(classroom::AnswerPosition to, std::size_t shown_from) {
+  auto played = co_await classroom::play_answer_in_parts(*card_.answer, std::move(to));
+  if (!played) co_return bench().say(played.error().message, true);
   classroom::AnswerPosition& position = played->position;
   const classroom::Attack& attack = *played->attack;
   position.hint.reset();
@@ -75,18 +79,19 @@ void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves,
   }
   if (attack.wins && !is_open_board())
     work_.note_attack(card_, attack.moves, position.solver == Solver::ShowMe);
-  played_ = std::move(*played);
-  open_run();
-  approach(Arrival::AtOnce);
+  co_await open_run(std::move(*played), Arrival::AtOnce);
+}
+
+void AnswerActivity::show_solution() {
+  const bool is_due = scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack;
+  if (is_due && (!is_open_board() || position().off)) bench().loader().add(play_solution());
 }
 
 // A friend's attack may have been found against other rules.
-void AnswerActivity::show_solution() {
-  const bool is_due = scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack;
-  if (!is_due || (is_open_board() && !position().off)) return;
+lab::Resumable<> AnswerActivity::play_solution() {
   classroom::AnswerPosition to = position();
   to.solver = Solver::ShowMe;
-  const auto friends = classroom::play_attack(*card_.answer, to.friends_moves, to.off);
+  const auto friends = co_await classroom::play_attack_in_parts(*card_.answer, to.friends_moves, to.off);
   const lab::BoardSwitch* off = played_->switched_off();
   go_to_moves(to,
               friends && friends->wins ? to.friends_moves

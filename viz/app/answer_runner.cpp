@@ -28,29 +28,17 @@ AnswerCard card_at_start(const classroom::AnswerPlace& place) {
 }  // namespace
 
 base::Status AnswerRunner::play(const AnswerCard& card) {
-  std::optional<classroom::PlayedAnswer> played;
-  base::Status mistake;
+  std::optional<AnswerActivity::Opening> opening;
   if (card.answer->run) {
-    auto found = classroom::play_answer(*card.answer, card.position);
-    if (!found) mistake = found.error();
-    classroom::AnswerPosition start = card_at_start(card).position;
-    for (const lab::Moves& moves : {card.position.moves.value_or(lab::Moves()), lab::Moves()}) {
-      if (!found && card.position.moves)
-        found = classroom::play_answer(*card.answer, {.variant = start.variant,
-                                                      .moves = moves,
-                                                      .friends_moves = card.position.friends_moves,
-                                                      .off = card.position.off});
-    }
-    if (!found && card.position != start) found = classroom::play_answer(*card.answer, start);
-    if (!found) return base::Error{classroom::name_in_errors(*card.answer) + ": " + found.error().message};
-    played = std::move(*found);
+    opening = classroom::play_nearest(*card.answer, card.position);
+    std::int64_t left = bench_.loader().events_per_part();
+    if (opening->advance(left) && !opening->result().played) return opening->result().played.error();
   }
   work_.recall();
   sessions_.leave();
   sessions_.set_place({});
   if (card.reading == nullptr && card.chapter == &classroom::invent_raft()) work_.set_follows_path(true);
-  bench_.begin(std::make_unique<AnswerActivity>(bench_, work_, host_, card, std::move(played)));
-  bench_.notices().report(mistake);
+  bench_.begin(std::make_unique<AnswerActivity>(bench_, work_, host_, card, std::move(opening)));
   sessions_.announce();
   bench_.refresh();
   return {};
@@ -131,38 +119,50 @@ void AnswerRunner::open_in_course(const cmd::OpenCourseItem& command) {
 }
 
 // The code is shown with the values of the step that applies the answer's rule.
-void AnswerRunner::open_laboratory(const AnswerCard& card, bool at_code) {
-  if (bench_.selection().guide.is_answer()) {
-    // The reader looks for the line that prevents the harm.
-    const bool restores_rule =
-        at_code && card.answer->run && card.variant().harms && !is_round(*card.answer);
-    if (at_code && card.answer->run) {
-      if (restores_rule) {
-        const std::size_t step = bench_.activity().step();
-        bench_.activity().choose(card.answer->run->usual);
-        bench_.activity().skip_to(step);
-      }
-      const std::vector<lab::AnswerStep>& steps = bench_.selection().answer->variant().steps;
-      const auto decides = [&](const lab::AnswerStep& step) {
-        return step.server != raft::kNone && step.rule == card.answer->rule;
-      };
-      const auto found = std::find_if(steps.begin(), steps.end(), decides);
-      if (found != steps.end() && !decides(steps[bench_.activity().step()]))
-        bench_.activity().skip_to(static_cast<std::size_t>(found - steps.begin()));
-    }
-    const bool has_rows = bench_.selection().stage.rows;
-    bench_.begin_free_play();
-    bench_.selection().stage.rows = has_rows;
-    bench_.playback().pause();
-    bench_.selection().side = Tab::Answer;
-    bench_.selection().dock.high = false;
-    bench_.selection().chosen = bench_.selection().subject() != Subject{};
-    sessions_.announce();
-    bench_.note_change();
+void AnswerRunner::go_to_deciding_step(const AnswerCard& card, bool restores_rule) {
+  if (restores_rule) {
+    const std::size_t step = bench_.activity().step();
+    bench_.activity().choose(card.answer->run->usual);
+    bench_.loader().then([this, step] { bench_.activity().skip_to(step); });
+  }
+  bench_.loader().then([this, rule = card.answer->rule] {
+    const std::vector<lab::AnswerStep>& steps = bench_.selection().answer->variant().steps;
+    const auto decides = [&](const lab::AnswerStep& step) {
+      return step.server != raft::kNone && step.rule == rule;
+    };
+    const auto found = std::find_if(steps.begin(), steps.end(), decides);
+    if (found != steps.end() && !decides(steps[bench_.activity().step()]))
+      bench_.activity().skip_to(static_cast<std::size_t>(found - steps.begin()));
+  });
+}
+
+void AnswerRunner::leave_player() {
+  const bool has_rows = bench_.selection().stage.rows;
+  bench_.begin_free_play();
+  bench_.selection().stage.rows = has_rows;
+  bench_.playback().pause();
+  bench_.selection().side = Tab::Answer;
+  bench_.selection().dock.high = false;
+  bench_.selection().chosen = bench_.selection().subject() != Subject{};
+  sessions_.announce();
+  bench_.note_change();
+}
+
+void AnswerRunner::open_laboratory(const cmd::OpenLaboratory& open) {
+  const std::shared_ptr<const AnswerCard> card = bench_.selection().answer;
+  const bool is_in_player = card != nullptr && bench_.selection().guide.is_answer();
+  const bool shows_rule = is_in_player && open.at_code && card->answer->run;
+  // The reader looks for the line that prevents the harm.
+  const bool restores_rule = shows_rule && card->variant().harms && !is_round(*card->answer);
+  if (shows_rule) go_to_deciding_step(*card, restores_rule);
+  bench_.loader().then([=, this] {
+    if (is_in_player) leave_player();
     if (restores_rule)
       bench_.say("This is the run without the harm, to show the line that prevents it.", false);
-  }
-  if (at_code && !card.answer->code.empty()) bench_.steer(cmd::ShowCode{card.answer->code});
+    if (card != nullptr && open.at_code && !card->answer->code.empty())
+      bench_.steer(cmd::ShowCode{card->answer->code});
+    if (!open.subject.empty()) bench_.steer(cmd::ShowCode{open.subject});
+  });
 }
 
 void AnswerRunner::carry_out(const cmd::AnswerCommand& command) {
@@ -179,8 +179,7 @@ void AnswerRunner::carry_out(const cmd::AnswerCommand& command) {
         if (card != nullptr) bench_.notices().report(play(*card));
       },
       [&](const cmd::OpenLaboratory& open) {
-        if (card != nullptr) open_laboratory(*card, open.at_code);
-        if (!open.subject.empty()) bench_.steer(cmd::ShowCode{open.subject});
+        bench_.loader().then([this, open] { open_laboratory(open); });
       },
       [&](const cmd::ReadChapter&) {
         if (card != nullptr && host_.open_chapter)

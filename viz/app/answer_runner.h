@@ -31,9 +31,12 @@ class AnswerRunner {
 
  private:
   // Begins as near to the card's position as it can. The error says why not even the answer's start can be played.
+  // If that takes long to find out, the player opens and says it later.
   base::Status play(const AnswerCard& card);
   base::Status play_as_linked(AnswerCard card, const lab::LinkParts& link);
-  void open_laboratory(const AnswerCard& card, bool at_code);
+  void go_to_deciding_step(const AnswerCard& card, bool restores_rule);
+  void leave_player();
+  void open_laboratory(const cmd::OpenLaboratory& open);
 
   const Host& host_;
   Workbench& bench_;

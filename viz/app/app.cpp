@@ -115,9 +115,14 @@ float App::fit(Vec2 size, Vec2 pixels) {
 // Dear ImGui spreads queued input over several pictures: a key's press and its release need one each.
 bool App::input_waits() const { return !ImGui::GetCurrentContext()->InputEventsQueue.empty(); }
 
+bool App::has_dialog() const {
+  return ui_.popup_is_open() || !bench_.screen().selection().wanted_popup.empty();
+}
+
 bool App::wants_frame() const {
   const bool plays = bench_.has_cluster() && !view_ && bench_.screen().playback().playing();
-  return plays || seeking() || pacer_.is_awake() || input_waits();
+  const bool loads = bench_.is_loading() && !view_ && !has_dialog();
+  return plays || loads || seeking() || pacer_.is_awake() || input_waits();
 }
 
 void App::draw(double real_s) {
@@ -152,7 +157,7 @@ void App::draw_laboratory(double real_s) {
   rules_.advance();
   verdicts_.follow();
   checker_.follow();
-  bench_.advance(real_s);
+  bench_.advance(real_s, has_dialog());
   if (bench_.has_cluster()) views_.follow();
   const bool is_of_runs = is_about_runs(bench_.view());
   chrome_.can_search = host_.search && is_of_runs && !is_led() && !chrome_.set;  // it would solve the tasks

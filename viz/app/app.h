@@ -146,6 +146,7 @@ class App : public CommandSink {
     sharing_.tell_changes();
     return result;
   }
+  bool has_dialog() const;
   KeyScope take_keys();
   void draw_laboratory(double real_s);
   void draw_view(double real_s);

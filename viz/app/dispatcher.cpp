@@ -54,6 +54,16 @@ bool may_edit(const Steering& steering, bool is_led) {
       [](const auto&) { return true; });
 }
 
+// Whether it leaves the activity, or does not touch its run.
+bool works_while_loading(const Steering& steering) {
+  const auto* button = std::get_if<cmd::CardButton>(std::get_if<cmd::CardCommand>(&steering));
+  return match(
+      steering, [](const cmd::Opening&) { return true; }, [](const cmd::AnswerCommand&) { return true; },
+      [](const cmd::Share& share) { return !share.dares; }, [](const cmd::ToggleTheme&) { return true; },
+      [](const cmd::Say&) { return true; },
+      [&](const auto&) { return button != nullptr && *button == cmd::CardButton::Leave; });
+}
+
 }  // namespace
 
 void Dispatcher::run() {
@@ -72,6 +82,7 @@ void Dispatcher::run() {
     bench.source().cancel_seek();
   bool pressed_card = false;
   for (const Steering& steering : batch.steerings) {
+    if (bench.is_loading() && !works_while_loading(steering)) continue;
     pressed_card = pressed_card || std::holds_alternative<cmd::CardCommand>(steering);
     if (may_edit(steering, bench.is_led())) {
       bench.edit([&] { dispatch(steering); }, setting_of(steering, bench), continues_edit(steering));
@@ -79,7 +90,7 @@ void Dispatcher::run() {
       dispatch(steering);
     }
   }
-  if (!batch.acts.empty() && had_cluster && bench.has_cluster()) act(batch.acts);
+  if (!batch.acts.empty() && had_cluster && bench.has_cluster() && !bench.is_loading()) act(batch.acts);
   if (pressed_card || (bench.revision() != revision && bench.is_edited())) to_.sessions.keep();
   bench.refresh();
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
 #include "lab/scenario/settings.h"
 #include "lab/timeline/replay_settings.h"
 #include "viz/drawing/text.h"
@@ -100,28 +101,54 @@ void LessonActivity::begin_comparison() {
   arrange_screen();
 }
 
-// Plays the lesson up to this step, from the last step that opens a cluster. Going back in the present cluster would
-// not do: everything done since would happen again by itself.
 void LessonActivity::skip_to(std::size_t step) {
   if (!bench().has_cluster()) return;
-  step = std::min(step, lesson_.steps.size() - 1);
+  skips_to_ = std::min(step, lesson_.steps.size() - 1);
+  bench().loader().add(play_steps_before(*skips_to_));
+}
+
+// Plays the lesson from the last step that opens a cluster. Going back in the present cluster would not do: everything
+// done since would happen again by itself.
+lab::Resumable<> LessonActivity::play_steps_before(std::size_t step) {
   at_ = step;
   while (at_ > 0 && !opens_cluster(now())) --at_;
   if (own_ && !opens_cluster(now())) {
     bench().load(std::string(bench().chrome().scenario), *own_);
     bench().seek(0);  // ends the slow way to the end of the recording
-    timeline().run_until(own_->recording->at_us);
+    show_skipping();
+    co_await classroom::run_until_in_parts(timeline(), own_->recording->at_us);
   }
   classroom::EventBudget budget;
   for (open_cluster(); at_ < step; ++at_) {
-    do_acts();
-    if (!classroom::run_step(timeline(), now(), budget).reached && budget.is_spent()) break;
+    co_await do_acts();
+    const classroom::StepRun run = co_await classroom::run_step(timeline(), now(), budget);
+    if (!run.reached && budget.is_spent()) co_return too_long(budget.refusal());
   }
+  skips_to_.reset();
   begin_step();
-  if (at_ < step) {
-    enter(Phase::Detour);
-    bench().say("This lesson is too long to skip to that step: " + budget.refusal() + '.', true);
-  }
+  navigator().keep_session();
+}
+
+// Loading a cluster removes the card, and without one the screen would be that of free play.
+void LessonActivity::show_skipping() {
+  if (bench().chrome().card) return;
+  bench().playback().pause();
+  arrange_screen();
+  Card card;
+  card.shape = Card::Shape::Slide;
+  card.part_of = lesson_.title;
+  card.title = lesson_.steps[step()].title;
+  card.button = text::kNext;
+  card.busy = true;
+  card.leave = text::kLeaveLesson;
+  bench().show(std::move(card));
+}
+
+void LessonActivity::too_long(const std::string& refusal) {
+  const char* what = std::exchange(skips_to_, std::nullopt) ? "skip to that step: " : "play this step: ";
+  begin_step();
+  enter(Phase::Detour);
+  bench().say(base::text("This lesson is too long to ", what, refusal, '.'), true);
   navigator().keep_session();
 }
 
@@ -271,10 +298,12 @@ void LessonActivity::show_answers(Card& card) const {
   card.verdict = right_ ? answers[*chosen_].why : text::kWaitAndSee;
 }
 
-void LessonActivity::do_acts() {
+lab::Resumable<> LessonActivity::do_acts() {
+  constexpr std::uint64_t kStepsOfB = 500;
   if (!now().compares.empty()) begin_comparison();
+  if (skips_to_) show_skipping();
+  while (bench().runs() != nullptr && !bench().runs()->keep_up(timeline(), kStepsOfB)) co_yield kStepsOfB;
   SideBySide* runs = bench().runs();
-  if (runs != nullptr) runs->keep_up(timeline());
   for (const sim::Command& command : now().acts) {
     if (const base::Status done = timeline().act(command); !done) bench().say(done.error().message, true);
     if (runs != nullptr) bench().notices().report(runs->change_other().act(command));
@@ -282,20 +311,23 @@ void LessonActivity::do_acts() {
 }
 
 // Finds the times of the stops and of the goal in a copy of the cluster. Returns false if the goal does not come.
-bool LessonActivity::foresee(std::int64_t patience_us) {
+lab::Resumable<bool> LessonActivity::foresee(std::int64_t patience_us) {
   lab::Scenario so_far = timeline().recording(false);
   so_far.recording->events.reset();  // so that it does not end between two events of the same time
   lab::Timeline copy(std::move(so_far));
+  co_await classroom::run_until_in_parts(copy, timeline().now_us() - 1);
   copy.seek_event(timeline().event_count());
   if (copy.now_us() < timeline().now_us()) copy.run_until(timeline().now_us());
   classroom::EventBudget budget;
-  run_ = classroom::run_step(copy, now(), budget, patience_us);
-  return run_.reached;
+  run_ = co_await classroom::run_step(copy, now(), budget, patience_us);
+  co_return run_.reached;
 }
 
-void LessonActivity::run_step() {
-  do_acts();
-  foresee(classroom::kStepPatienceUs);
+void LessonActivity::run_step() { bench().loader().add(act_and_run()); }
+
+lab::Resumable<> LessonActivity::act_and_run() {
+  co_await do_acts();
+  co_await foresee(classroom::kStepPatienceUs);
   enter(Phase::Running);
   if (target().time_us <= timeline().now_us()) play(timeline().now_us());
 }
@@ -360,7 +392,7 @@ void LessonActivity::open_next_lesson() {
 void LessonActivity::hint() {
   if (phase() == Phase::Over) return bench().open_popup("course");
   watch_user();
-  if (phase() != Phase::Ready || !waits_for_user()) return;
+  if (bench().is_loading() || phase() != Phase::Ready || !waits_for_user()) return;
   if (hints_ < now().hints.size()) {
     ++hints_;
     return show_step();
@@ -371,6 +403,7 @@ void LessonActivity::hint() {
 
 void LessonActivity::next() {
   watch_user();
+  if (bench().is_loading()) return;
   switch (phase()) {
     case Phase::Ready:
       if (!waits_for_user() && now().answers.empty()) return run_step();
@@ -404,16 +437,21 @@ void LessonActivity::acted(const sim::Command& command, bool /*on_new_branch*/) 
   if (!now().by_hand || std::none_of(now().acts.begin(), now().acts.end(), is_served)) has_strayed_ = true;
 }
 
+lab::Resumable<> LessonActivity::follow_users_acts() {
+  constexpr std::int64_t kSoonUs = 15'000'000;
+  const bool reaches_goal = co_await foresee(kSoonUs);
+  enter(reaches_goal ? Phase::Running : phase() == Phase::Ready ? phase() : Phase::Detour);
+}
+
 // Notices what the user has done to the cluster or to time.
 void LessonActivity::watch_user() {
-  constexpr std::int64_t kSoonUs = 15'000'000;
   if (phase() == Phase::Detour || phase() == Phase::Over) return;
   const lab::Instant here = timeline().instant();
   const bool may_act = phase() == Phase::Ready || (phase() == Phase::Running && stops_ == 0);
   if (std::exchange(has_acted_, false)) {
     if (has_strayed_ || !may_act || (phase() == Phase::Ready && here.time_us != since().time_us))
       return enter(Phase::Detour);
-    return enter(foresee(kSoonUs) ? Phase::Running : phase() == Phase::Ready ? phase() : Phase::Detour);
+    return bench().loader().add(follow_users_acts());
   }
   if (!is_on_course()) enter(Phase::Detour);
 }
@@ -456,8 +494,8 @@ void LessonActivity::trim(Frame& frame) const { frame.scenario_description.clear
 
 void LessonActivity::keep(lab::KeptSession& session) const {
   session.lesson.name = lesson_.name;
-  session.lesson.at = at_;
-  session.lesson.begins.assign(at_ + 1, {0, own_event_});
+  session.lesson.at = step();
+  session.lesson.begins.assign(step() + 1, {0, own_event_});
 }
 
 // Begins the step again: its hints and the chosen answer are not stored. The user's own branches stay, as a detour.

@@ -45,8 +45,9 @@ class LessonActivity : public StepPlayer {
   bool is_over(bool leaving) const override { return leaving && is_at_last_step(); }
   void keep(lab::KeptSession& session) const override;
   void restore(const lab::KeptSession& session) override;
-  std::size_t step() const override { return at_; }
+  std::size_t step() const override { return skips_to_.value_or(at_); }
   void skip_to(std::size_t step) override;
+  void too_long(const std::string& refusal) override;
   std::string experiment() const override { return now().experiment; }
   SettingsAccess settings() const override;
   bool takes_change(const std::string& changes) override;
@@ -70,9 +71,14 @@ class LessonActivity : public StepPlayer {
   void show_step() override;
   void show_stop(Card& card) const;
   void show_answers(Card& card) const;
-  void do_acts();
-  bool foresee(std::int64_t patience_us);
+  void show_skipping();
   void run_step();
+  // These are jobs for the loader.
+  lab::Resumable<> play_steps_before(std::size_t step);
+  lab::Resumable<> do_acts();
+  lab::Resumable<bool> foresee(std::int64_t patience_us);
+  lab::Resumable<> act_and_run();
+  lab::Resumable<> follow_users_acts();
   void end_step();
   void watch_user() override;
   bool is_on_path() const;
@@ -84,6 +90,7 @@ class LessonActivity : public StepPlayer {
   std::optional<lab::Scenario> own_;
   std::uint64_t own_event_ = 0;
   std::size_t at_ = 0;
+  std::optional<std::size_t> skips_to_;  // while the steps before it are played
 
   // The rest is about the present step.
   // Acts of the user since the last picture: any, and any that the step does not ask for.

@@ -12,7 +12,6 @@
 #include "classroom/library.h"
 #include "json/given_text.h"
 #include "lab/scenario/link.h"
-#include "lab/timeline/corrections.h"
 #include "viz/actions/link_view.h"
 #include "viz/app/activity.h"
 #include "viz/app/counterexample_activity.h"
@@ -115,8 +114,8 @@ base::Status Opener::open_link(const std::string& link) {
 
 bool Opener::prepare_link(const std::string& link) {
   const classroom::Content content = classroom::recognise("shared", link);
-  const auto document =
-      content.kind == classroom::ContentKind::Document ? document_to_open(content) : base::Error{};
+  const bool is_linked = content.kind == classroom::ContentKind::Document && !content.link.empty();
+  const auto document = is_linked ? document_to_open(content) : base::Error{};
   if (!document) loader_.cancel();
   const bool has_more = document && loader_.advance(*document);
   has_more ? bench_.notices().show_progress("Opening the link…") : bench_.notices().end_progress();
@@ -286,8 +285,10 @@ base::Status Opener::open_answer_link(const std::string& link) {
     if (parts.has(part) && !parts.has("code")) answers_.carry_out(cmd::OpenLaboratory{});
   }
   if (parts.has("code")) answers_.carry_out(cmd::OpenLaboratory{true, parts.value("code")});
-  if (parts.has("t")) seek_as_linked(link);
-  look_as(parts.query);
+  bench_.loader().then([this, link, parts] {
+    if (parts.has("t")) seek_as_linked(link);
+    look_as(parts.query);
+  });
   return {};
 }
 
@@ -518,12 +519,8 @@ base::Status Opener::continue_session(lab::KeptSession session, const SessionSto
   const bool in_exercise =
       !session.exercise.empty() && tasks_.reopen_exercise(session.exercise, session.scenario);
   if (!in_lesson && !in_exercise) bench_.load(session.name, session.scenario);
-  std::string difference;
-  if (timeline.digest() != session.branches.digest) {
-    difference = lab::with_corrections(
-        "This version replays your session differently, so it may not look as you left it.",
-        timeline.recording(false));
-  }
+  std::optional<lab::Scenario> differing;
+  if (timeline.digest() != session.branches.digest) differing = timeline.recording(false);
   sessions_.set_place(place);
   bench_.put({std::move(timeline), session.name, session.built_in});
   bench_.playback().set_playing(session.playing);
@@ -536,7 +533,10 @@ base::Status Opener::continue_session(lab::KeptSession session, const SessionSto
   if (session.activity && !bench_.is_led()) bench_.notices().report(continue_activity(session, can_return));
   sessions_.announce();
   bench_.refresh();
-  if (!difference.empty()) bench_.say(difference, true);
+  if (differing)
+    bench_.tell_difference(
+        "This version replays your session differently, so it may not look as you left it.",
+        std::move(*differing));
   return {};
 }
 

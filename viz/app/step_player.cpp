@@ -64,11 +64,23 @@ void StepPlayer::play(std::int64_t to_us) {
 
 void StepPlayer::begin_picture(double /*real_s*/) {
   watch_user();
-  if (!bench().playback().playing() || phase_ == Phase::Detour || phase_ == Phase::Over) return;
+  if (bench().is_loading() || !bench().playback().playing() || phase_ == Phase::Detour ||
+      phase_ == Phase::Over)
+    return;
   if (phase_ != Phase::Running) next();  // Play does the same as the card's button
-  if (phase_ != Phase::Running) return;
+  if (bench().is_loading() || phase_ != Phase::Running) return;
   if (target().time_us <= timeline().now_us()) return play(timeline().now_us());
-  bench().playback().aim_at(timeline(), target().time_us, longest_step_s(), shortest_step_s());
+  if (bench().playback().lacks_aim(target().time_us)) bench().loader().add(aim_at_target());
+}
+
+lab::Resumable<> StepPlayer::aim_at_target() {
+  constexpr std::uint64_t kStepsAtOnce = 1000;
+  const lab::KeptBranches branches = timeline().kept();
+  lab::Timeline copy(timeline().root_scenario());
+  for (std::uint64_t steps = kStepsAtOnce; !copy.restore(branches, steps); steps += kStepsAtOnce)
+    co_yield kStepsAtOnce;
+  co_await bench().playback().aim_in_parts(std::move(copy), target().time_us, longest_step_s(),
+                                           shortest_step_s());
 }
 
 double StepPlayer::longest_step_s() const { return kLongestStepS; }

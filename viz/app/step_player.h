@@ -22,6 +22,7 @@ class StepPlayer : public Activity {
   void previous_moment() override { back(); }
   void begin_picture(double real_s) override;
   void follow() override;
+  bool waits_for_loader() const final { return true; }
 
  protected:
   enum class Phase : std::uint8_t {
@@ -52,6 +53,7 @@ class StepPlayer : public Activity {
 
  private:
   std::optional<lab::BranchId> branch_of_b() const;
+  lab::Resumable<> aim_at_target();
 
   Phase phase_ = Phase::Ready;
   lab::BranchId branch_ = 0;

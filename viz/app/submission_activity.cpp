@@ -14,9 +14,41 @@ void SubmissionActivity::begin() {
     return one.work.recording.has_value();
   });
   choose(recorded == all.end() ? 0 : static_cast<std::size_t>(recorded - all.begin()));
+  bench().loader().add(judge_all());
+}
+
+lab::Resumable<> SubmissionActivity::judge_all() {
+  for (std::size_t i = 0; i < exercises_.size(); ++i) {
+    classroom::Judgement judgement;
+    if (exercises_[i])
+      judgement = co_await classroom::judge_in_parts(*exercises_[i], all_.exercises[i].work);
+    judgements_.push_back(std::move(judgement));
+  }
+  show();
+}
+
+void SubmissionActivity::too_long(const std::string& refusal) {
+  unjudged_ = "It was not judged: " + refusal + ". Grade the submission instead.";
+  show();
 }
 
 void SubmissionActivity::choose(std::size_t submission) {
+  if (submission >= exercises_.size()) return;
+  chosen_ = submission;
+  const classroom::SubmittedWork& one = all_.exercises[submission];
+  if (one.work.recording) {
+    bench().load(one.exercise, *one.work.recording);
+  } else if (exercises_[submission]) {
+    bench().load(one.exercise, exercises_[submission]->scenario);
+  }
+  if (!bench().has_cluster()) return;
+  timeline().seek_event(0);
+  bench().playback().play();
+  show();
+}
+
+void SubmissionActivity::show() {
+  if (!bench().has_cluster()) return;
   Card card;
   card.title = all_.student;
   card.part_of = text::kHandedInBy;
@@ -24,27 +56,22 @@ void SubmissionActivity::choose(std::size_t submission) {
     using Mark = Card::Choice::Mark;
     const classroom::SubmittedWork& one = all_.exercises[i];
     const std::optional<classroom::Exercise>& known = exercises_[i];
-    const auto judged = known ? classroom::judge(*known, one.work) : classroom::Judgement();
+    const bool is_judged = i < judgements_.size();
+    const auto judged = is_judged ? judgements_[i] : classroom::Judgement{.says = unjudged_};
     const auto& set = bench().chrome().set ? bench().chrome().set : all_.assignment;
     const bool is_late =
         judged.solved && set && set->counts_first && classroom::fails_at_first(*known, one);
-    const Mark mark = !known ? Mark::None : judged.solved && !is_late ? Mark::Right : Mark::Wrong;
+    const Mark mark = !known || !is_judged        ? Mark::None
+                      : judged.solved && !is_late ? Mark::Right
+                                                  : Mark::Wrong;
     card.choices.push_back({mark, known ? known->title : one.exercise + " (unknown exercise)"});
-    if (i != submission) continue;
+    if (i != chosen_) continue;
     card.verdict = judged.refused.empty() ? judged.says : judged.refused;
     if (!known) card.verdict = "Open the assignment's link first, because it contains this exercise.";
     if (is_late) card.verdict += std::string(" ") + text::kNotAtFirst;
     card.is_good = mark == Mark::Right;
     if (!one.work.answer.empty()) card.verdict = "\"" + one.work.answer + "\" " + card.verdict;
-    if (one.work.recording) {
-      bench().load(one.exercise, *one.work.recording);
-    } else if (known) {
-      bench().load(one.exercise, known->scenario);
-    }
   }
-  if (!bench().has_cluster()) return;
-  timeline().seek_event(0);
-  bench().playback().play();
   card.leave = text::kEnough;
   bench().show(std::move(card));
 }

@@ -26,13 +26,20 @@ class SubmissionActivity : public FreePlay {
     bench().note_change();
   }
   void choose(std::size_t submission) override;
+  void too_long(const std::string& refusal) override;
   void ask() override {}
   bool allows_edits() const override { return false; }
   bool shares_cluster() const override { return false; }
 
  private:
+  lab::Resumable<> judge_all();
+  void show();
+
   Exercises exercises_;
   classroom::Submission all_;
+  std::vector<classroom::Judgement> judgements_;  // of the first exercises, as far as they have been judged
+  std::string unjudged_ = "It is being judged.";  // stands for the others
+  std::size_t chosen_ = 0;
 };
 
 }  // namespace raftarium::viz

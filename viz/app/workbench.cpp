@@ -16,6 +16,14 @@
 #include "viz/frame/summary.h"
 
 namespace raftarium::viz {
+namespace {
+
+lab::Resumable<> tell_corrections(Notices& notices, std::string message, lab::Scenario recording) {
+  const std::string explained = co_await lab::with_corrections(message, recording);
+  if (explained != message) notices.say(explained, true);
+}
+
+}  // namespace
 
 Workbench::Workbench(Chrome& chrome, Pacer& pacer, std::function<void()> cleared)
     : chrome_(chrome),
@@ -54,9 +62,18 @@ void Workbench::tell_warnings(const lab::Scenario& scenario) {
   if (!scenario.warnings.empty()) say("Warning: " + scenario.warnings.front() + '.', false);
 }
 
+void Workbench::tell_difference(const std::string& message, lab::Scenario recording) {
+  say(message, true);
+  loader_.add(tell_corrections(notices_, message, std::move(recording)));
+}
+
 void Workbench::load(const std::string& name, lab::Scenario scenario, bool built_in) {
+  load(name, lab::Timeline(std::move(scenario)), built_in);
+}
+
+void Workbench::load(const std::string& name, lab::Timeline begun, bool built_in) {
   clear();
-  put({lab::Timeline(std::move(scenario)), classroom::stem(name), built_in});
+  put({std::move(begun), classroom::stem(name), built_in});
   tell_warnings(timeline().scenario());
   if (const auto warning = lab::warning_about(timeline().scenario()); !warning.empty()) say(warning, true);
   if (const auto& recording = timeline().scenario().recording) {
@@ -238,6 +255,8 @@ void Workbench::begin(std::unique_ptr<Activity> activity) {
     set_view(View::Watch);
     set_notes({.table = notes_.table});  // a task's question may have a cluster of its own
   }
+  if (is_loading()) notices_.end_progress();
+  loader_.cancel();
   activity_->end();
   show(std::nullopt);
   ended_.push_back(std::exchange(activity_, std::move(activity)));
@@ -246,6 +265,8 @@ void Workbench::begin(std::unique_ptr<Activity> activity) {
 }
 
 void Workbench::begin_free_play() { begin(std::make_unique<FreePlay>(*this)); }
+
+bool Workbench::is_loading() const { return loader_.is_busy() && activity_->waits_for_loader(); }
 
 bool Workbench::is_led() const { return *activity_->task().kind != 0; }
 
@@ -324,6 +345,16 @@ void Workbench::seek(std::int64_t time_us) {
   screen_.frame();
 }
 
+// A job may load a cluster, which would dismiss what was said about the link meanwhile.
+void Workbench::continue_loading() {
+  if (is_loading()) notices_.end_progress();
+  const std::string said = chrome_.notice;
+  const bool is_bad = chrome_.notice_is_bad;
+  if (const base::Status done = loader_.advance(); !done) activity_->too_long(done.error().message);
+  if (chrome_.notice.empty() && !said.empty()) say(said, is_bad);
+  pacer_.invalidate();
+}
+
 void Workbench::continue_seek() {
   const std::int64_t target_us = *source_.seek_target_us();
   source_.seek_gradually(target_us);
@@ -345,7 +376,7 @@ void Workbench::compare_with_recording() {
   const std::string how = lab::how_it_diverges(played.scenario());
   const std::string differs = "The replay differs from the recording: " +
                               (how.empty() ? "its events have a different digest" : how);
-  say(lab::with_corrections(differs + ".", played.scenario()), true);
+  tell_difference(differs + ".", played.scenario());
 }
 
 void Workbench::refresh() {
@@ -365,12 +396,15 @@ void Workbench::follow_controls() {
   if (guide.has_few_controls) chrome_.settings.names = names;
 }
 
-void Workbench::advance(double real_s) {
+void Workbench::advance(double real_s, bool has_dialog) {
   constexpr double kSlowedForPointer = 0.25;
   ended_.clear();
   if (!has_cluster()) return;
-  if (is_about_runs(view())) activity_->begin_picture(real_s);
-  if (is_seeking()) {
+  if (loader_.is_busy() && !(has_dialog && is_loading())) continue_loading();
+  if (is_about_runs(view()) && !is_loading()) activity_->begin_picture(real_s);
+  if (is_loading()) {
+    has_dialog ? notices_.end_progress() : notices_.show_progress(text::kPreparingRun);
+  } else if (is_seeking()) {
     continue_seek();
   } else if (shows_preview_) {
     preview_.advance(playback(), real_s);
@@ -388,7 +422,7 @@ void Workbench::advance(double real_s) {
   if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card &&
       view() == View::Watch && (chrome_.breakpoints & kStopAtMoment) != 0)
     activity_->greet(kept(summary_of(screen_.frame())));
-  if (is_about_runs(view())) activity_->follow();
+  if (is_about_runs(view()) && !is_loading()) activity_->follow();
   // The experiment of a task has a cluster of its own, which may be changed.
   chrome_.settings =
       view() == View::Measure ? SettingsAccess{SettingsAccess::Kind::All} : activity_->settings();

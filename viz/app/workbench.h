@@ -14,6 +14,7 @@
 #include "viz/app/navigator.h"
 #include "viz/app/notices.h"
 #include "viz/app/pacer.h"
+#include "viz/app/run_loader.h"
 #include "viz/app/undo_history.h"
 #include "viz/screen/cluster_screen.h"
 #include "viz/screen/run_preview.h"
@@ -50,6 +51,8 @@ class Workbench {
   // The letter of the current run if there are two different ones, and otherwise 0.
   char compared_run() const { return !has_variant() ? '\0' : runs_->other_is_a() ? 'B' : 'A'; }
   void say(const std::string& notice, bool bad) { notices_.say(notice, bad); }
+  // Says that a replay differs from its recording, and then which corrections of the engine may be the reason.
+  void tell_difference(const std::string& message, lab::Scenario recording);
   // Shows the first warning about the settings, if there is one.
   void tell_warnings(const lab::Scenario& scenario);
   void wake() { pacer_.wake(); }
@@ -66,6 +69,7 @@ class Workbench {
   bool is_built_in() const { return built_in_; }
   // Starts a scenario within the same activity, and resets the selection.
   void load(const std::string& name, lab::Scenario scenario, bool built_in = false);
+  void load(const std::string& name, lab::Timeline begun, bool built_in = false);
   // Exchanges the cluster for one that has a past. The selection stays.
   void put(Cluster cluster);
   std::optional<Cluster> take();
@@ -119,6 +123,9 @@ class Workbench {
   bool is_exercising() const;
   Navigator& navigator() const { return *navigator_; }  // REQUIRES: it has been set.
   void set_navigator(Navigator& navigator) { navigator_ = &navigator; }
+  // Its jobs end with the activity.
+  RunLoader& loader() { return loader_; }
+  bool is_loading() const;  // and the activity waits for that
   // Shows a card with a new id; nullopt removes the present one.
   void show(std::optional<Card> card);
 
@@ -136,10 +143,12 @@ class Workbench {
   void greet() { greets_ = true; }
   // Brings the frame up to date, and asks for a picture.
   void refresh();
-  // Lets time pass for one picture, and lets the activity react.
-  void advance(double real_s);
+  // Lets time pass for one picture, and lets the activity react. Loading waits while `has_dialog`, because it
+  // would reset what the user has entered there.
+  void advance(double real_s, bool has_dialog);
 
  private:
+  void continue_loading();
   void continue_seek();
   void follow_controls();
   void follow_with_other();
@@ -155,6 +164,7 @@ class Workbench {
   Navigator* navigator_ = nullptr;
   std::unique_ptr<Activity> activity_;            // never null
   std::vector<std::unique_ptr<Activity>> ended_;  // since the last picture; their functions may still run
+  RunLoader loader_;
   std::optional<SideBySide> runs_;
   bool is_copy_ = false;  // B is A's own branch
   Notes notes_;

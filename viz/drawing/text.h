@@ -41,6 +41,7 @@ inline constexpr const char* kLeaveExercise = "Exit exercise";
 inline constexpr const char* kNextExercise = "Next exercise";
 inline constexpr const char* kNextTask = "Next task";
 inline constexpr const char* kSubmit = "Submit …";
+inline constexpr const char* kPreparingRun = "Preparing the run …";
 inline constexpr const char* kWaitAndSee = "Let's see.";
 inline constexpr const char* kRunExperiment = "Run the experiment";
 inline constexpr const char* kThenSee = "Choose an answer, then watch what happens.";

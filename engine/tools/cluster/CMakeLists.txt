@@ -19,9 +19,6 @@ raftarium_executable(
           main.cpp node.cpp roster.cpp server.cpp supervisor.cpp
   DEPENDS cluster member storage raft kv base
   EXCEPTIONS)
-if(RAFTARIUM_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  # With coroutines, this check fails to compile in clang 14: "Cannot represent a difference across sections".
-  target_compile_options(raftarium_cluster PUBLIC -fno-sanitize=function)
-endif()
+target_compile_options(raftarium_cluster PUBLIC ${RAFTARIUM_COROUTINE_FLAGS})
 find_package(Threads REQUIRED)
 target_link_libraries(raftarium_cluster PUBLIC Threads::Threads)

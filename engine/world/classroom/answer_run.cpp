@@ -39,8 +39,8 @@ base::Result<lab::Scenario> opened_scenario(const std::string& name) {
 }
 
 // Returns false if the step does not end by `until_us`.
-bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs until_us,
-                      EventCounter& events, lab::SheetRules& rules) {
+lab::Resumable<bool> play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs until_us,
+                                      EventCounter& events, lab::SheetRules& rules) {
   const auto is_wanted = [&](const lab::TimedDecision& each) {
     const raft::Decision& decision = each.decision;
     return !decision.ruling && decision.node == step.server &&
@@ -50,7 +50,7 @@ bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs un
   while (events.total() < lab::kMaxAnswerWorldSteps && run.has_due(until_us, {})) {
     lab::DecisionLog log;
     log.observe_step(run, run.world(), [&] { run.step(); });
-    events.count(run.world());
+    co_yield events.count(run.world());
     rules = {};
     for (const lab::TimedDecision& each : log.decisions) {
       if (step.server == raft::kNone || is_wanted(each)) rules.add(each.decision);
@@ -58,9 +58,9 @@ bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs un
     if ((step.server == raft::kNone ||
          std::any_of(log.decisions.begin(), log.decisions.end(), is_wanted)) &&
         (!step.until || step.until->holds(run.world())))
-      return true;
+      co_return true;
   }
-  return false;
+  co_return false;
 }
 
 // `world`: where the run has ended.
@@ -125,10 +125,27 @@ void seek_step_end(lab::Timeline& timeline, const StepEnd& end) {
   if (end.event) timeline.seek_event(*end.event);
 }
 
+lab::Resumable<> run_until_in_parts(lab::Timeline& timeline, sim::TimeUs time_us) {
+  constexpr std::uint64_t kStepsPerCount = 50;
+  EventCounter events(timeline.world());
+  for (bool has_arrived = false; !has_arrived;) {
+    has_arrived = timeline.run_until(time_us, kStepsPerCount);
+    co_yield events.count(timeline.world());
+  }
+}
+
 lab::Timeline AnswerRun::at_step(std::size_t step) const {
   lab::Timeline timeline(scenario);
   seek_step_end(timeline, ends.at(step));
   return timeline;
+}
+
+lab::Resumable<> skip_in_parts(lab::Run& run, sim::TimeUs time_us, EventCounter& events) {
+  while (events.total() < lab::kMaxAnswerWorldSteps && run.has_due(time_us, {})) {
+    run.step();
+    co_yield events.count(run.world());
+  }
+  if (events.total() < lab::kMaxAnswerWorldSteps) run.run_until(time_us, {});
 }
 
 base::Result<lab::Scenario> given_scenario(const lab::Answer& answer, const lab::AnswerVariant& variant) {
@@ -156,44 +173,44 @@ base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
 }
 
 base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant) {
-  return run_of(answer, answer.run->variants.at(variant));
+  return run_in_parts(answer, answer.run->variants.at(variant)).finish();
 }
 
-base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVariant& variant) {
+lab::Resumable<base::Result<AnswerRun>> run_in_parts(const lab::Answer& answer,
+                                                     const lab::AnswerVariant& variant) {
   auto scenario = scenario_of_answer(answer, variant);
-  if (!scenario) return scenario.error();
+  if (!scenario) co_return scenario.error();
   AnswerRun shown{std::move(*scenario), variant.from_us};
   lab::Run run(std::make_shared<const lab::Scenario>(shown.scenario));
   lab::Timeline timeline(shown.scenario);  // only a timeline keeps track of the places within an instant
   run.stop_telling();
   const sim::World& world = run.world();
   EventCounter events(world);
-  for (; events.total() < lab::kMaxAnswerWorldSteps && run.has_due(shown.from_us, {}); events.count(world))
-    run.step();
-  if (events.total() < lab::kMaxAnswerWorldSteps) run.run_until(shown.from_us, {});
+  co_await skip_in_parts(run, shown.from_us, events);
   const sim::TimeUs until_us = std::min(shown.scenario.duration_us, lab::kMaxAnswerUs);
   for (const lab::AnswerStep& step : variant.steps) {
     const std::size_t number = shown.ends.size() + 1;
-    if (!step.rule.empty() && !lab::rule_named(step.rule)) return unknown_rule(step.rule);
+    if (!step.rule.empty() && !lab::rule_named(step.rule)) co_return unknown_rule(step.rule);
     lab::SheetRules rules;
-    if (!play_answer_step(run, step, until_us, events, rules))
-      return endless_step(step, number, world, until_us, events);
+    const bool has_ended = co_await play_answer_step(run, step, until_us, events, rules);
+    if (!has_ended) co_return endless_step(step, number, world, until_us, events);
     for (const lab::StepPoint& point : step.points) {
       if (const std::uint64_t server = std::max(point.server, point.to).value();
           server > world.members().size())
-        return base::Error{
+        co_return base::Error{
             base::text("step ", number, " points at a server that does not exist: S", server)};
     }
     StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us(), std::nullopt, rules});
     if (!world.events().empty()) end.event = world.moments();
     if (!end.event) run.run_until(end.time_us, {});
+    co_await run_until_in_parts(timeline, end.time_us - 1);
     seek_step_end(timeline, end);
     shown.scenario.moments.push_back(
         {end.time_us, std::nullopt, base::text("Step ", number), step.says,
          end.event ? std::optional(timeline.world().places().current(end.time_us)) : std::nullopt});
   }
   shown.events = 2 * events.total();
-  return shown;
+  co_return std::move(shown);
 }
 
 }  // namespace raftarium::classroom

@@ -8,7 +8,9 @@
 #include <vector>
 
 #include "base/result.h"
+#include "classroom/event_budget.h"
 #include "lab/scenario/chapter.h"
+#include "lab/timeline/resumable.h"
 #include "lab/timeline/timeline.h"
 
 namespace raftarium::classroom {
@@ -20,6 +22,10 @@ struct StepEnd {
   lab::SheetRules rules{};               // that act in a round's step
 };
 void seek_step_end(lab::Timeline& timeline, const StepEnd& end);
+// Timeline::run_until(). After that of the microsecond before a step's end, seek_step_end() has little to do.
+lab::Resumable<> run_until_in_parts(lab::Timeline& timeline, sim::TimeUs time_us);
+// Run::run_until(), but it gives up when `events` has counted lab::kMaxAnswerWorldSteps.
+lab::Resumable<> skip_in_parts(lab::Run& run, sim::TimeUs time_us, EventCounter& events);
 
 struct AnswerRun {
   lab::Scenario scenario;  // its named moments are the steps
@@ -43,6 +49,7 @@ base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
 // The error says that the scenario or a setting is unknown, or that a step never ends or names what does not exist.
 // REQUIRES: answer.run has this variant.
 base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant);
-base::Result<AnswerRun> run_of(const lab::Answer& answer, const lab::AnswerVariant& variant);
+lab::Resumable<base::Result<AnswerRun>> run_in_parts(const lab::Answer& answer,
+                                                     const lab::AnswerVariant& variant);
 
 }  // namespace raftarium::classroom

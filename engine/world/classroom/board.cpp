@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "classroom/answer_run.h"
 #include "classroom/outlook.h"
 #include "classroom/trial.h"
 
@@ -18,14 +19,19 @@ constexpr sim::TimeUs kMoveOffsetUs = 1;
 
 }  // namespace
 
-Board::Board(const lab::Puzzle& puzzle, const lab::Scenario& scenario, sim::TimeUs at_us)
+Board::Board(const lab::Puzzle& puzzle, const lab::Scenario& scenario)
     : puzzle_(&puzzle),
       run_(std::make_shared<const lab::Scenario>(scenario)),
       end_us_(scenario.duration_us),
       events_(run_.world()) {
   run_.stop_telling();
-  for (; !is_too_long() && run_.has_due(at_us, {}); events_.count(world())) run_.step();
-  if (!is_too_long()) run_.run_until(at_us, {});
+}
+
+lab::Resumable<Board> Board::set_up(const lab::Puzzle& puzzle, const lab::Scenario& scenario,
+                                    sim::TimeUs at_us) {
+  Board board(puzzle, scenario);
+  co_await skip_in_parts(board.run_, at_us, board.events_);
+  co_return std::move(board);
 }
 
 bool Board::is_in_force(const lab::Move& fault) const {
@@ -141,31 +147,34 @@ void Board::carry_out(const std::vector<sim::Command>& commands) {
   }
 }
 
-// One instant at most.
-void Board::play_until(sim::TimeUs time_us, ConsequenceTeller* teller) {
+// One instant at most. Returns its cost in events.
+std::uint64_t Board::play_until(sim::TimeUs time_us, ConsequenceTeller* teller) {
   const sim::TimeUs next_us = std::min(time_us, run_.next_due_us({}));
   teller != nullptr ? teller->play_instant(run_, next_us) : run_.run_until(next_us, {});
-  events_.count(world());
+  constexpr std::uint64_t kCostOfTelling = 4;
+  return events_.count(world()) * (teller != nullptr ? kCostOfTelling : 1);
 }
 
-void Board::make(const lab::Move& move, ConsequenceTeller* teller) {
+lab::Resumable<> Board::make_in_parts(lab::Move move, ConsequenceTeller* teller) {
   moves_.push_back(move);
   run_.run_until(world().now_us() + kMoveOffsetUs, {});
-  if (!puzzle_->goal) return make_on_open_board(move, teller);
+  if (!puzzle_->goal) co_return co_await make_on_open_board(move, teller);
   const sim::TimeUs wait_us = world().now_us() + puzzle_->wait_us + kMoveOffsetUs;
   carry_out(commands_of(move));
   if (teller != nullptr) teller->tell_move(move, world());
   const sim::TimeUs until_us = moves_.size() == puzzle_->par ? std::max(wait_us, end_us_) : wait_us;
   while (!(has_won_ = puzzle_->goal->reached.holds(world())) && world().now_us() < until_us &&
          !is_too_long())
-    play_until(until_us, teller);
+    co_yield play_until(until_us, teller);
 }
 
 // All messages arrive before the next move, so a drop waits for the next move that sends any. A move may have been made
 // under other rules, and then it may have no effect.
-void Board::make_on_open_board(const lab::Move& move, ConsequenceTeller* teller) {
-  if (const char* obstacle = obstacle_to(move))
-    return teller != nullptr ? teller->tell_left_out(move, obstacle, world()) : void();
+lab::Resumable<> Board::make_on_open_board(const lab::Move& move, ConsequenceTeller* teller) {
+  if (const char* obstacle = obstacle_to(move)) {
+    if (teller != nullptr) teller->tell_left_out(move, obstacle, world());
+    co_return;
+  }
   const bool is_of_network =
       move.action == Action::Isolate || move.action == Action::Heal || move.action == Action::Drop;
   if (move.action == Action::Heal) std::erase(faults_, lab::Move{Action::Isolate, move.server});
@@ -176,12 +185,13 @@ void Board::make_on_open_board(const lab::Move& move, ConsequenceTeller* teller)
     for (sim::TimeUs quiet_us = world().now_us() + puzzle_->wait_us;
          world().now_us() < quiet_us && !is_too_long();) {
       if (!world().flights().empty()) quiet_us = world().now_us() + puzzle_->wait_us;
-      play_until(quiet_us, teller);
+      co_yield play_until(quiet_us, teller);
     }
     std::erase_if(faults_, [](const lab::Move& fault) { return fault.action == Action::Drop; });
     carry_out(commands_for_faults());
   }
   has_won_ = !world().violations().empty() || lost_write(world()) != nullptr;
+  co_yield world().requests().size() / 2;  // the search for a lost write takes as long as that many events
 }
 
 }  // namespace raftarium::classroom

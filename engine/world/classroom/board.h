@@ -8,14 +8,16 @@
 #include "classroom/event_budget.h"
 #include "classroom/puzzle_words.h"
 #include "lab/scenario/chapter.h"
+#include "lab/timeline/resumable.h"
 #include "lab/timeline/run.h"
 
 namespace raftarium::classroom {
 
 class Board {
  public:
-  // REQUIRES: the scenario has no actions after `at_us`.
-  Board(const lab::Puzzle& puzzle, const lab::Scenario& scenario, sim::TimeUs at_us);
+  // Plays the scenario until `at_us`. REQUIRES: it has no actions after that.
+  static lab::Resumable<Board> set_up(const lab::Puzzle& puzzle, const lab::Scenario& scenario,
+                                      sim::TimeUs at_us);
 
   const sim::World& world() const { return run_.world(); }
   const lab::Moves& moves() const { return moves_; }
@@ -28,9 +30,12 @@ class Board {
   // Whether the move would do anything, even if the puzzle does not allow it.
   bool makes_sense(const lab::Move& move) const { return obstacle_to(move) == nullptr; }
   // Makes the move, and plays what follows. `teller` may be null.
-  void make(const lab::Move& move, ConsequenceTeller* teller = nullptr);
+  lab::Resumable<> make_in_parts(lab::Move move, ConsequenceTeller* teller = nullptr);
+  void make(const lab::Move& move) { make_in_parts(move).finish(); }
 
  private:
+  Board(const lab::Puzzle& puzzle, const lab::Scenario& scenario);
+
   bool is_cut(raft::NodeId from, raft::NodeId to) const { return world().network().link(from, to).cut; }
   bool is_isolated(raft::NodeId id) const;
   bool runs(raft::NodeId id) const { return world().process(id) == sim::ProcessState::Running; }
@@ -42,8 +47,8 @@ class Board {
   std::vector<sim::Command> commands_for_faults() const;
   sim::Command next_write(raft::NodeId through) const;
   void carry_out(const std::vector<sim::Command>& commands);
-  void play_until(sim::TimeUs time_us, ConsequenceTeller* teller);
-  void make_on_open_board(const lab::Move& move, ConsequenceTeller* teller);
+  std::uint64_t play_until(sim::TimeUs time_us, ConsequenceTeller* teller);
+  lab::Resumable<> make_on_open_board(const lab::Move& move, ConsequenceTeller* teller);
 
   const lab::Puzzle* puzzle_;
   lab::Run run_;

@@ -21,6 +21,7 @@
 #include "classroom/turn.h"
 #include "lab/scenario/goals.h"
 #include "lab/scenario/scenario.h"
+#include "lab/timeline/resumable.h"
 #include "lab/timeline/run.h"
 
 namespace raftarium::classroom {
@@ -185,6 +186,7 @@ inline constexpr const char* kReplayDiffers =
 
 // `exercise`: the student's variant, of any round.
 Judgement judge(const Exercise& exercise, const Work& work);
+lab::Resumable<Judgement> judge_in_parts(const Exercise& exercise, const Work& work);
 
 // Where a student goes on after `last`: in the same round if it is not over, else in the next one. The result has no
 // answer. REQUIRES: exercise.has_rounds().

@@ -31,7 +31,7 @@ std::string replay_game(const Exercise& level, const lab::Scenario& recording,
   }
   run.advance_to(recording.end_us());
   if (run.world().digest() == recording.recording->digest) return {};
-  return lab::with_corrections(kReplayDiffers, recording);
+  return lab::with_corrections(kReplayDiffers, recording).finish();
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "classroom/event_budget.h"
 #include "classroom/exercise.h"
 #include "classroom/game.h"
 #include "classroom/level.h"
@@ -59,29 +60,31 @@ void look(const Exercise& exercise, const sim::World& world, Judgement& judgemen
 }
 
 // Plays `scenario` and notes the goals that it reaches. Refuses a recording that the replay does not match.
-void play(const Exercise& exercise, const lab::Scenario& scenario, Judgement& judgement) {
+lab::Resumable<> play(const Exercise& exercise, const lab::Scenario& scenario, Judgement& judgement) {
   const lab::Journal journal = lab::journal_of(scenario);
   lab::Run run(std::make_shared<const lab::Scenario>(scenario));
   look(exercise, run.world(), judgement);
   const sim::TimeUs end_us = scenario.end_us();
+  EventCounter events(run.world());
   for (std::uint64_t steps = 0; run.has_due(end_us, journal); ++steps) {
     if (steps == kMostSteps) {
       judgement.refused = "the recording is longer than any solution needs";
-      return;
+      co_return;
     }
     run.step(journal);
     if (!run.world().events().empty()) look(exercise, run.world(), judgement);
+    co_yield events.count(run.world());
   }
   run.advance_to(end_us);
   if (run.world().digest() != scenario.recording->digest) {
-    judgement.refused = lab::with_corrections(kReplayDiffers, scenario);
-    return;
+    judgement.refused = co_await lab::with_corrections(kReplayDiffers, scenario);
+    co_return;
   }
-  if (judgement.reached == exercise.goals.size()) return;
+  if (judgement.reached == exercise.goals.size()) co_return;
   for (const Advice& advice : exercise.advice) {
     if (!advice.holds.holds(run.world())) continue;
     judgement.says = advice.says;
-    return;
+    co_return;
   }
   judgement.says = "Not reached yet: " + exercise.goals[judgement.reached].says + ".";
 }
@@ -257,27 +260,27 @@ bool is_right(const Exercise& exercise, const Answer& answer) {
 namespace {
 
 // REQUIRES: `exercise` is of the work's round.
-Judgement judge_round(const Exercise& exercise, const Work& work) {
-  if (exercise.kind() == ExerciseKind::Repair) return judge_repair(exercise, work.answer);
+lab::Resumable<Judgement> judge_round(const Exercise& exercise, const Work& work) {
+  if (exercise.kind() == ExerciseKind::Repair) co_return judge_repair(exercise, work.answer);
   Judgement judgement;
   if (!exercise.goals.empty() || !exercise.level.empty()) {
     if (!work.recording || !work.recording->recording) {
       judgement.says = "Nothing was recorded.";
-      return judgement;
+      co_return judgement;
     }
     judgement.refused = not_its_own(exercise, *work.recording);
-    if (!judgement.refused.empty()) return judgement;
-    if (!exercise.level.empty()) return judge_game(exercise, *work.recording);
+    if (!judgement.refused.empty()) co_return judgement;
+    if (!exercise.level.empty()) co_return judge_game(exercise, *work.recording);
     const lab::Journal journal = lab::journal_of(*work.recording);
     judgement.acts = static_cast<std::uint32_t>(acts_of(journal).size());
-    play(exercise, *work.recording, judgement);
-    if (!judgement.refused.empty()) return judgement;
+    co_await play(exercise, *work.recording, judgement);
+    if (!judgement.refused.empty()) co_return judgement;
     if (const std::string why = beyond_allowed(exercise, journal); !why.empty()) {
       judgement.says = why;
-      return judgement;
+      co_return judgement;
     }
     judgement.solved = judgement.reached == exercise.goals.size();
-    if (!judgement.solved) return judgement;
+    if (!judgement.solved) co_return judgement;
     judgement.says = judgement.acts <= exercise.par
                          ? "Solved."
                          : "Solved with " + std::to_string(judgement.acts) +
@@ -294,18 +297,19 @@ Judgement judge_round(const Exercise& exercise, const Work& work) {
     if (judgement.lacks_reason) judgement.says.insert(0, "The answer is right, but not the reason. ");
   }
   if (!judgement.refused.empty()) judgement.solved = false;
-  return judgement;
+  co_return judgement;
 }
 
 Judgement judge_in_round(const Exercise& exercise, std::uint32_t round, const Work& work) {
   return judge_round(round == exercise.round ? exercise : exercise_for(exercise, exercise.student, round),
-                     work);
+                     work)
+      .finish();
 }
 
 }  // namespace
 
 Judgement judge(const Exercise& exercise, const Work& work) {
-  if (!exercise.has_rounds()) return judge_round(exercise, work);
+  if (!exercise.has_rounds()) return judge_round(exercise, work).finish();
   Judgement judgement = judge_in_round(exercise, work.round, work);
   if (!exercise.level.empty() || !judgement.solved) return judgement;
   judgement.reached = 1;
@@ -320,6 +324,12 @@ Judgement judge(const Exercise& exercise, const Work& work) {
     judgement.says =
         base::text(judgement.reached, " of ", exercise.in_a_row(), " right in a row. ", judgement.says);
   return judgement;
+}
+
+// The scenarios of exercises with rounds are our own, and short.
+lab::Resumable<Judgement> judge_in_parts(const Exercise& exercise, const Work& work) {
+  if (exercise.has_rounds()) co_return judge(exercise, work);
+  co_return co_await judge_round(exercise, work);
 }
 
 Work next_attempt(const Exercise& exercise, std::string_view student, const Work& last) {

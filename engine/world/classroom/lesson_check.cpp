@@ -84,7 +84,7 @@ class Follower {
 
   bool reach() {
     if (step_->goal) {
-      const StepRun run = run_step(*timeline_, *step_, budget_);
+      const StepRun run = run_step(*timeline_, *step_, budget_).finish();
       if (!run.reached && budget_.is_spent())
         return fail(budget_.refusal() + ", but its goal is still not reached: " + step_->goal->text());
       if (!run.reached) return fail("its goal is never reached: " + step_->goal->text());
@@ -135,8 +135,8 @@ std::string complex_scripts_in(std::string_view text) {
 
 }  // namespace
 
-StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudget& budget,
-                 sim::TimeUs patience_us) {
+lab::Resumable<StepRun> run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudget& budget,
+                                 sim::TimeUs patience_us) {
   StepRun run;
   EventCounter events(timeline.world());
   const sim::TimeUs until_us = timeline.now_us() + patience_us;
@@ -146,7 +146,7 @@ StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudg
     if (stop < step.stops.size() && step.stops[stop].when.holds(timeline.world()))
       run.stops.push_back(run.end);
     run.reached = !step.goal || step.goal->holds(timeline.world());
-    if (run.reached || run.end.time_us >= until_us || budget.is_spent()) return run;
+    if (run.reached || run.end.time_us >= until_us || budget.is_spent()) co_return std::move(run);
     const std::uint64_t steps = timeline.world().steps();
     timeline.run_until(std::clamp(timeline.world().next_due_us(), run.end.time_us, until_us));
     // A recording holds back the events that are due at its very end.
@@ -154,7 +154,9 @@ StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudg
       timeline.run_until(run.end.time_us + 1);
     // A timeline also keeps the story, the messages and checkpoints.
     constexpr std::uint64_t kCostInTimeline = 4;
-    budget.spend(kCostInTimeline * events.count(timeline.world()));
+    const std::uint64_t count = events.count(timeline.world());
+    budget.spend(kCostInTimeline * count);
+    co_yield count;
   }
 }
 

@@ -6,6 +6,7 @@
 
 #include "classroom/event_budget.h"
 #include "lab/scenario/lesson.h"
+#include "lab/timeline/resumable.h"
 #include "lab/timeline/timeline.h"
 
 namespace raftarium::classroom {
@@ -19,8 +20,8 @@ struct StepRun {
 };
 // Lets time run until the step's goal is reached, for `patience_us`, or until the budget is spent.
 // REQUIRES: the step's acts are done.
-StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudget& budget,
-                 sim::TimeUs patience_us = kStepPatienceUs);
+lab::Resumable<StepRun> run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudget& budget,
+                                 sim::TimeUs patience_us = kStepPatienceUs);
 
 // The scenario of the second run of a step that compares: everything so far, with the step's change of a setting.
 base::Result<lab::Scenario> compared_scenario(const lab::Timeline& timeline, const lab::LessonStep& step);

@@ -10,9 +10,12 @@ namespace raftarium::classroom {
 namespace {
 
 // A teacher's repair may not stop this attack as the chapter says. Then the option keeps its own run.
-void meet_attack_with_repair(const lab::Answer& answer, const lab::Moves& moves, lab::AnswerRunSpec& spec) {
-  Defence defence = against_repair(answer, moves);
-  if (defence.holds && run_of(answer, defence.variant))
+lab::Resumable<> meet_attack_with_repair(const lab::Answer& answer, const lab::Moves& moves,
+                                         lab::AnswerRunSpec& spec) {
+  Defence defence = co_await against_repair(answer, moves);
+  if (!defence.holds) co_return;
+  const auto run = co_await run_in_parts(answer, defence.variant);
+  if (run)
     spec.variants[static_cast<std::size_t>(spec.right_option() - spec.variants.data())] =
         std::move(defence.variant);
 }
@@ -61,30 +64,53 @@ void PlayedAnswer::check_invariants() const {
         "an option follows an attack that fails");
 }
 
-base::Result<PlayedAnswer> play_answer(const lab::Answer& answer, AnswerPosition position) {
+lab::Resumable<base::Result<PlayedAnswer>> play_answer_in_parts(const lab::Answer& answer,
+                                                                AnswerPosition position) {
   auto spec = std::make_shared<lab::AnswerRunSpec>(*answer.run);
   const bool is_usual = position.variant == spec->usual;
   std::optional<Attack> attack;
   if (spec->puzzle && (position.moves || (is_usual && !position.step))) {
-    auto played = play_attack(answer, position.moves.value_or(lab::Moves()), position.off);
+    auto played =
+        co_await play_attack_in_parts(answer, position.moves.value_or(lab::Moves()), position.off);
     // If a teacher's puzzle cannot be played at all, the round's own steps show its failure.
-    if (!played && position.moves) return played.error();
+    if (!played && position.moves) co_return played.error();
     if (played) attack = std::move(*played);
   }
   if (attack) spec->variants[spec->usual] = attack->variant;
   if (attack && position.moves) position.moves = attack->moves;
   if (attack && !attack->wins && !is_usual)
-    return base::Error{"link: position: expected moves that reach the goal before an option is played"};
-  if (attack && attack->wins && spec->has_choice) meet_attack_with_repair(answer, attack->moves, *spec);
-  auto run = attack && is_usual ? attack->run : run_of(answer, spec->variants[position.variant]);
-  if (!run) return run.error();
+    co_return base::Error{"link: position: expected moves that reach the goal before an option is played"};
+  if (attack && attack->wins && spec->has_choice)
+    co_await meet_attack_with_repair(answer, attack->moves, *spec);
+  base::Result<AnswerRun> run = attack && is_usual ? attack->run : AnswerRun();
+  if (!attack || !is_usual) run = co_await run_in_parts(answer, spec->variants[position.variant]);
+  if (!run) co_return run.error();
   if (position.moves && is_usual && !position.step) position.step = run->ends.size() - 1;
   if (position.step.value_or(0) >= run->ends.size())
-    return base::Error{
+    co_return base::Error{
         base::text("link: step: expected 1 to ", run->ends.size(), ", got ", *position.step + 1)};
   PlayedAnswer played{std::move(position), std::move(spec), std::move(*run), std::move(attack)};
   played.check_invariants();
-  return played;
+  co_return std::move(played);
+}
+
+lab::Resumable<NearestAnswer> play_nearest(const lab::Answer& answer, AnswerPosition position) {
+  const AnswerPosition start{answer.run->usual};
+  std::vector<AnswerPosition> fallbacks;
+  for (const lab::Moves& moves : {position.moves.value_or(lab::Moves()), lab::Moves()}) {
+    if (position.moves)
+      fallbacks.push_back({.variant = start.variant,
+                           .moves = moves,
+                           .friends_moves = position.friends_moves,
+                           .off = position.off});
+  }
+  if (position != start) fallbacks.push_back(start);
+  auto played = co_await play_answer_in_parts(answer, position);
+  const base::Status mistake = played ? base::Status() : played.error();
+  for (std::size_t i = 0; !played && i < fallbacks.size(); ++i)
+    played = co_await play_answer_in_parts(answer, fallbacks[i]);
+  if (!played) played = base::Error{name_in_errors(answer) + ": " + played.error().message};
+  co_return NearestAnswer{std::move(played), mistake};
 }
 
 }  // namespace raftarium::classroom

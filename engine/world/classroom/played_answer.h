@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "classroom/answer_moves.h"
@@ -51,6 +52,17 @@ struct PlayedAnswer {
 
 // The error says that the run cannot be played, or which part of the position does not fit it.
 // REQUIRES: the answer has a run, and the position's variant.
-base::Result<PlayedAnswer> play_answer(const lab::Answer& answer, AnswerPosition position);
+lab::Resumable<base::Result<PlayedAnswer>> play_answer_in_parts(const lab::Answer& answer,
+                                                                AnswerPosition position);
+inline base::Result<PlayedAnswer> play_answer(const lab::Answer& answer, AnswerPosition position) {
+  return play_answer_in_parts(answer, std::move(position)).finish();
+}
+
+// If the position cannot be played, it falls back on its moves, and then on the start.
+struct NearestAnswer {
+  base::Result<PlayedAnswer> played;  // the error is that of the start
+  base::Status mistake;               // of the position that was asked for
+};
+lab::Resumable<NearestAnswer> play_nearest(const lab::Answer& answer, AnswerPosition position);
 
 }  // namespace raftarium::classroom

@@ -29,21 +29,22 @@ void keep_actions_until(lab::Scenario& scenario, sim::TimeUs at_us) {
   scenario.expectations.clear();
 }
 
-base::Result<Position> position_of(const lab::Answer& answer, std::optional<std::size_t> off = {}) {
+lab::Resumable<base::Result<Position>> position_of(const lab::Answer& answer,
+                                                   std::optional<std::size_t> off) {
   Position position{answer.run->puzzle->setup, {}};
   if (off) position.variant.changes = answer.run->puzzle->switches.at(*off).changes;
   auto scenario = given_scenario(answer, position.variant);
-  if (!scenario) return scenario.error();
+  if (!scenario) co_return scenario.error();
   keep_actions_until(*scenario, lab::kMaxAnswerUs);
   position.variant.scenario = std::move(*scenario);
-  auto run = run_of(answer, position.variant);
-  if (!run) return run.error();
+  auto run = co_await run_in_parts(answer, position.variant);
+  if (!run) co_return run.error();
   position.run = std::move(*run);
   position.run.ends.back().event.reset();
   keep_actions_until(*position.variant.scenario, position.at_us());
   keep_actions_until(position.run.scenario, position.at_us());
   position.run.scenario.moments.clear();
-  return position;
+  co_return std::move(position);
 }
 
 void append_actions(lab::Scenario& scenario, const Board& board) {
@@ -91,7 +92,7 @@ lab::AnswerVariant repaired(const lab::Answer& answer, const Position& position)
 
 // A safety check fails as soon as the wrong server leads, but the harm is plain only once a confirmed write is gone.
 // Returns the moves that bring that about, or none if it takes more than a repaired cluster and one write.
-lab::Moves moves_to_loss(Board board) {
+lab::Resumable<lab::Moves> moves_to_loss(Board board) {
   const std::size_t made = board.moves().size();
   const raft::NodeId leader = board.world().leader();
   lab::Moves wanted;
@@ -99,10 +100,10 @@ lab::Moves moves_to_loss(Board board) {
     wanted.insert(wanted.end(), {{Action::Restart, id}, {Action::Heal, id}});
   if (leader != raft::kNone) wanted.push_back({Action::Put, leader});
   for (const lab::Move& move : wanted) {
-    if (lost_write(board.world()) == nullptr && board.makes_sense(move)) board.make(move);
+    if (lost_write(board.world()) == nullptr && board.makes_sense(move)) co_await board.make_in_parts(move);
   }
-  if (lost_write(board.world()) == nullptr) return {};
-  return {board.moves().begin() + static_cast<std::ptrdiff_t>(made), board.moves().end()};
+  if (lost_write(board.world()) == nullptr) co_return lab::Moves();
+  co_return lab::Moves(board.moves().begin() + static_cast<std::ptrdiff_t>(made), board.moves().end());
 }
 
 void add_step(Attack& attack, Consequence told) {
@@ -115,9 +116,10 @@ void add_step(Attack& attack, Consequence told) {
 
 // Returns the caption that stays until the next move: the last one, with all rules that have acted, and after the loss
 // of entries if there was one.
-Consequence add_consequences(Attack& attack, Board& board, const lab::Move& move, bool is_open) {
+lab::Resumable<Consequence> add_consequences(Attack& attack, Board& board, const lab::Move& move,
+                                             bool is_open) {
   ConsequenceTeller teller(board.world(), attack.variant.hidden, is_open);
-  board.make(move, &teller);
+  co_await board.make_in_parts(move, &teller);
   std::vector<Consequence> told = teller.told();
   Consequence summary{board.world().now_us(), {}, {}};
   for (const Consequence& one : told) {
@@ -130,7 +132,7 @@ Consequence add_consequences(Attack& attack, Board& board, const lab::Move& move
   }
   summary.says += told.back().says;
   for (Consequence& one : told) add_step(attack, std::move(one));
-  return summary;
+  co_return std::move(summary);
 }
 
 }  // namespace
@@ -140,12 +142,12 @@ const sim::Request* promised_write(const lab::Puzzle& puzzle, const sim::World& 
   return puzzle.promise != 0 && puzzle.promise <= requests.size() ? &requests[puzzle.promise - 1] : nullptr;
 }
 
-base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& moves,
-                                 std::optional<std::size_t> off) {
+lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& answer, lab::Moves moves,
+                                                          std::optional<std::size_t> off) {
   const lab::Puzzle& puzzle = *answer.run->puzzle;
-  auto position = position_of(answer, off);
-  if (!position) return position.error();
-  Board board(puzzle, position->run.scenario, position->at_us());
+  auto position = co_await position_of(answer, off);
+  if (!position) co_return position.error();
+  Board board = co_await Board::set_up(puzzle, position->run.scenario, position->at_us());
   Attack attack{{}, std::move(position->variant), std::move(position->run)};
   std::vector<lab::AnswerStep>& steps = attack.variant.steps;
   const sim::Names& names = attack.run.scenario.cluster.names;
@@ -153,20 +155,22 @@ base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& mo
     if (puzzle.is_open() && (board.has_won() || board.is_too_long())) break;
     const lab::Moves possible = board.possible_moves();
     if (!puzzle.is_open() && std::find(possible.begin(), possible.end(), move) == possible.end())
-      return base::Error{base::text("move ", board.moves().size() + 1, ": expected ",
-                                    board.has_won()    ? "no more, because the goal is reached"
-                                    : possible.empty() ? "no more"
-                                                       : "one of " + lab::labels_of(possible, names),
-                                    ", got ", move.label(names))};
+      co_return base::Error{base::text("move ", board.moves().size() + 1, ": expected ",
+                                       board.has_won()    ? "no more, because the goal is reached"
+                                       : possible.empty() ? "no more"
+                                                          : "one of " + lab::labels_of(possible, names),
+                                       ", got ", move.label(names))};
     if (std::max(move.server, move.to).value() > board.world().members().size())
-      return base::Error{base::text("move ", attack.moves.size() + 1, ": expected one of ",
-                                    board.world().members().size(), " servers, got ", move.label(names))};
+      co_return base::Error{base::text("move ", attack.moves.size() + 1, ": expected one of ",
+                                       board.world().members().size(), " servers, got ",
+                                       move.label(names))};
     attack.moves.push_back(move);
     attack.first_steps.push_back(steps.size());
-    Consequence summary = add_consequences(attack, board, move, puzzle.is_open());
+    Consequence summary = co_await add_consequences(attack, board, move, puzzle.is_open());
     if (board.has_won() && puzzle.is_open()) {
       const std::size_t first = steps.size();
-      for (const lab::Move& more : moves_to_loss(board)) add_consequences(attack, board, more, true);
+      const lab::Moves to_loss = co_await moves_to_loss(board);
+      for (const lab::Move& more : to_loss) co_await add_consequences(attack, board, more, true);
       if (steps.size() > first)
         steps[first].says.insert(0, "A safety check has failed. See where that leads: ");
       add_step(attack, {board.world().now_us(), harm_in_words(board.world()), {}});
@@ -184,35 +188,36 @@ base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& mo
   attack.is_too_long = board.is_too_long();
   if (attack.is_too_long)
     attack.failure = "The run was stopped after " + base::grouped(lab::kMaxAnswerWorldSteps) + " events.";
-  if (attack.wins || attack.is_too_long || !attack.next.empty()) return attack;
+  if (attack.wins || attack.is_too_long || !attack.next.empty()) co_return std::move(attack);
   const auto advice = std::find_if(puzzle.advice.begin(), puzzle.advice.end(),
                                    [&](const lab::Advice& one) { return one.holds.holds(board.world()); });
   attack.failure = advice != puzzle.advice.end() ? advice->says : "These moves do not reach the goal.";
-  return attack;
+  co_return std::move(attack);
 }
 
 base::Status search_attacks(const lab::Answer& answer, Rules rules, EventBudget& budget,
                             base::FunctionRef<bool(const lab::Moves&, bool wins)> visit) {
-  const auto position = position_of(answer);
+  const auto position = position_of(answer, std::nullopt).finish();
   if (!position) return position.error();
   const auto scenario = rules == Rules::Repaired ? scenario_of_answer(answer, repaired(answer, *position))
                                                  : position->run.scenario;
   if (!scenario) return scenario.error();
-  const Board board(*answer.run->puzzle, *scenario, position->at_us());
+  const Board board = Board::set_up(*answer.run->puzzle, *scenario, position->at_us()).finish();
   budget.spend(position->run.events + board.events());
   base::Status status;
   search_from(board, budget, visit, status);
   return status;
 }
 
-Defence against_repair(const lab::Answer& answer, const lab::Moves& moves) {
-  const Position position = position_of(answer).value();
+lab::Resumable<Defence> against_repair(const lab::Answer& answer, const lab::Moves& moves) {
+  const auto found = co_await position_of(answer, std::nullopt);
+  const Position& position = found.value();
   Defence defence{repaired(answer, position)};
   const auto scenario = scenario_of_answer(answer, defence.variant);
-  if (!scenario) return defence;
-  Board board(*answer.run->puzzle, *scenario, position.at_us());
+  if (!scenario) co_return std::move(defence);
+  Board board = co_await Board::set_up(*answer.run->puzzle, *scenario, position.at_us());
   for (const lab::Move& move : moves) {
-    if (!board.has_won() && !board.is_too_long()) board.make(move);
+    if (!board.has_won() && !board.is_too_long()) co_await board.make_in_parts(move);
   }
   append_actions(*defence.variant.scenario, board);
   defence.is_too_long = board.is_too_long();
@@ -221,7 +226,7 @@ Defence against_repair(const lab::Answer& answer, const lab::Moves& moves) {
   for (const sim::Violation& one : board.world().violations()) {
     if (sim::does_harm(one.property)) defence.violation = one.why;
   }
-  return defence;
+  co_return std::move(defence);
 }
 
 std::string left_out_actions(const lab::Answer& answer, sim::TimeUs position_us) {

@@ -34,8 +34,12 @@ struct Attack {
 //
 // The error says that the setup cannot be played, or that a move is not possible. The open board passes over such a
 // move, and ends with the one that wins. `off`: the index of one of its switches.
-base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& moves,
-                                 std::optional<std::size_t> off = {});
+lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& answer, lab::Moves moves,
+                                                          std::optional<std::size_t> off);
+inline base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& moves,
+                                        std::optional<std::size_t> off = {}) {
+  return play_attack_in_parts(answer, moves, off).finish();
+}
 
 // Plays every attack to its end, until `visit` returns false. One that wins early is not continued. The error says that
 // the budget has run out, or that an attack is too long to be judged.
@@ -45,14 +49,14 @@ base::Status search_attacks(const lab::Answer& answer, Rules rules, EventBudget&
 
 // The same moves against the repaired protocol. Those that have become impossible are left out.
 struct Defence {
-  lab::AnswerVariant variant;  // of `answer`, for run_of()
+  lab::AnswerVariant variant;  // of `answer`, for run_in_parts()
   bool holds = false;          // the run has ended without reaching the goal
   std::string violation{};     // of safety, in a sentence; the goal need not cover it
   std::uint64_t events = 0;    // that were simulated to find out
   bool is_too_long = false;
 };
 // Against the round's right option, with the puzzle's steps `stopped`. REQUIRES: play_attack() takes the moves.
-Defence against_repair(const lab::Answer& answer, const lab::Moves& moves);
+lab::Resumable<Defence> against_repair(const lab::Answer& answer, const lab::Moves& moves);
 
 // Lists the scenario's actions that a puzzle leaves out: those after its position, and those that wait for a trigger.
 std::string left_out_actions(const lab::Answer& answer, sim::TimeUs position_us);

@@ -85,7 +85,7 @@ class PuzzleCheck {
   }
 
   bool check_defence(const lab::Moves& moves) {
-    const Defence defence = against_repair(answer_, moves);
+    const Defence defence = against_repair(answer_, moves).finish();
     budget_.spend(defence.events);
     const std::string after = "after " + lab::labels_of(moves, names_) + ", ";
     if (defence.is_too_long)
@@ -94,7 +94,7 @@ class PuzzleCheck {
     if (!defence.holds) return fail(after + "the goal is reached with the right option too");
     if (!defence.violation.empty())
       return fail(after + "the right option misses the goal, but is not safe: " + defence.violation);
-    const auto run = run_of(answer_, defence.variant);
+    const auto run = run_in_parts(answer_, defence.variant).finish();
     budget_.spend(run ? 2 * run->events : defence.events);
     if (!run) return fail(after + "stopped: " + run.error().message);
     const std::size_t before = problems_.size();

@@ -145,14 +145,14 @@ base::Result<Reading> own_reading(const std::string& file, std::string_view mark
   auto parsed = lab::parse_chapter(file, markdown);
   if (!parsed) return parsed.error();
   auto chapter = std::make_shared<const lab::Chapter>(std::move(*parsed));
-  constexpr std::uint64_t kEventsOfAMoment = 100'000;
-  EventBudget budget(kEventsOfAMoment);
+  constexpr std::int64_t kEventsOfAMoment = 40'000;
+  std::int64_t left = kEventsOfAMoment;
   for (const lab::Answer& answer : chapter->answers) {
-    for (std::size_t i = 0; answer.run && i < answer.run->variants.size() && !budget.is_spent(); ++i) {
-      const auto run = run_of(answer, i);
-      if (!run)
-        return base::Error{base::text(file, ": ", name_in_errors(answer, i), ": ", run.error().message)};
-      budget.spend(run->events);
+    for (std::size_t i = 0; answer.run && i < answer.run->variants.size() && left > 0; ++i) {
+      auto run = run_in_parts(answer, answer.run->variants[i]);
+      if (run.advance(left) && !run.result())
+        return base::Error{
+            base::text(file, ": ", name_in_errors(answer, i), ": ", run.result().error().message)};
     }
   }
   Reading reading = reading_of(*chapter, stem(file));

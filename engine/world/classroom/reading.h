@@ -34,7 +34,7 @@ std::vector<Reading> built_in_readings();
 base::Result<Reading> built_in_reading(const std::string& name);
 
 // Reads a teacher's chapter, and refuses it if one of its runs cannot be played. The reader waits meanwhile, so it
-// tries only as many runs as take a moment. check() finds the rest.
+// plays only as much as takes a moment. check() finds the rest.
 base::Result<Reading> own_reading(const std::string& file, std::string_view markdown);
 
 // Returns one line for each claim that is false, and for each link that leads nowhere.

@@ -57,8 +57,8 @@ raftarium_module(
     scenario/formula.h scenario/changeable_rules.h telling/rule_verdict.h scenario/scripted_cluster.h
     telling/search_coverage.h
     scenario/link_parts.h timeline/document_link.h
-    exports/export.h exports/export_svg.h exports/export_text.h timeline/corrections.h
+    exports/export.h exports/export_svg.h exports/export_text.h timeline/corrections.h timeline/resumable.h
     code/source_index.h code/code_page.h
   DEPENDS json sim member raft kv base glossary code counterexamples md4c zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
-target_compile_options(raftarium_lab PRIVATE ${RAFTARIUM_SMALL_FLAGS})
+target_compile_options(raftarium_lab PRIVATE ${RAFTARIUM_SMALL_FLAGS} PUBLIC ${RAFTARIUM_COROUTINE_FLAGS})

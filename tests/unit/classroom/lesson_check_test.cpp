@@ -15,7 +15,7 @@ TEST_SUITE("a lesson is checked") {
     lab::LessonStep step;
     step.goal = lab::Predicate::parse("leaders == 3").value();
     classroom::EventBudget budget(10'000);
-    EXPECT_FALSE(classroom::run_step(timeline, step, budget).reached);
+    EXPECT_FALSE(classroom::run_step(timeline, step, budget).finish().reached);
     EXPECT((budget.is_spent() && timeline.world().steps() < 10'000));
   }
 

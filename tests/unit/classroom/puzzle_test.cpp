@@ -130,7 +130,7 @@ TEST_SUITE("the reader's turn") {
                 ++lines;
                 winning += wins ? 1U : 0U;
                 const std::string line = round->id + ": " + lab::labels_of(moves);
-                if (wins) EXPECT_MESSAGE(against_repair(*round, moves).holds, line);
+                if (wins) EXPECT_MESSAGE(against_repair(*round, moves).finish().holds, line);
                 return true;
               }).ok());
       const std::string counts = base::text(round->id, ": ", winning, " of ", lines, " lines win");
@@ -174,7 +174,8 @@ TEST_SUITE("the reader's turn") {
       }
       REQUIRE(each_attack(*round, [&](const lab::Moves& moves, bool wins) {
                 if (wins)
-                  EXPECT_MESSAGE(against_repair(finished, moves).holds, round->id, lab::labels_of(moves));
+                  EXPECT_MESSAGE(against_repair(finished, moves).finish().holds, round->id,
+                                 lab::labels_of(moves));
                 return true;
               }).ok());
     }
@@ -188,8 +189,9 @@ TEST_SUITE("the reader's turn") {
       ++longer.par;
       for (lab::Allowance& one : longer.allowed) ++one.times;
       const Attack start = play_attack(*round, {}).value();
-      const Board board(longer, scenario_of_answer(finished, start.variant).value(),
-                        start.run.ends.back().time_us);
+      const Board board = Board::set_up(longer, scenario_of_answer(finished, start.variant).value(),
+                                        start.run.ends.back().time_us)
+                              .finish();
       std::size_t lines = 0;
       const std::function<void(const Board&)> search = [&](const Board& from) {
         ++lines;
@@ -261,7 +263,7 @@ TEST_SUITE("the reader's turn") {
     const lab::Moves harmless{*lab::parse_move("crash S2")};
     EXPECT(play_attack(endless.answers.front(), harmless)->failure ==
            "The run was stopped after 200,000 events.");
-    EXPECT_FALSE(against_repair(endless.answers.front(), harmless).holds);
+    EXPECT_FALSE(against_repair(endless.answers.front(), harmless).finish().holds);
     EXPECT(joined(check(endless)).find("the run has more than 200,000 events") != std::string::npos);
   }
 
@@ -437,7 +439,7 @@ TEST_SUITE("the reader's turn") {
     for (lab::AnswerVariant& option : round.run->variants) {
       if (!option.adds.empty()) option.changes = "may_vote=votedFor == none";
     }
-    const Defence defence = against_repair(round, round.run->puzzle->solution);
+    const Defence defence = against_repair(round, round.run->puzzle->solution).finish();
     EXPECT((defence.holds && defence.violation.find("lead term 1") != std::string::npos));
   }
 

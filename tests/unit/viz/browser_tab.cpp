@@ -73,6 +73,7 @@ void BrowserTab::start() {
   runner_ = std::make_shared<ManualRunner>();
   screen_ = std::make_unique<Screen>(size_, make_host());
   app().ui().set_reads(screen_reader_);
+  if (loads_slowly_) app().workbench().loader().set_events_per_part(100);
   follow();
 }
 

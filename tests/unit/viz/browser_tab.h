@@ -25,9 +25,11 @@ class BrowserTab {
   explicit BrowserTab(Commanded commanded) : commanded_(std::move(commanded)) {}
 
   bool is_open() const { return screen_ != nullptr; }
-  // These two keep their effect through later loads.
+  // These three keep their effect through later loads.
   void resize(Vec2 size) { size_ = size; }
   void set_preferences(bool reduced_motion, bool screen_reader);
+  // Short runs then take several frames to load, as long ones always do.
+  void load_slowly() { loads_slowly_ = true; }
   // Loads the page anew, in a new entry of the history.
   void load(const std::string& address);
 
@@ -82,6 +84,7 @@ class BrowserTab {
   Vec2 size_{1280, 800};
   bool reduced_motion_ = false;
   bool screen_reader_ = false;
+  bool loads_slowly_ = false;
   std::map<std::string, std::string> storage_;
   std::vector<Entry> history_;
   std::size_t at_ = 0;

@@ -36,7 +36,7 @@ bool come_to_rest(BrowserTab& tab) {
   for (int i = 0; i < kMaxFrames; ++i) {
     tab.app().set_playing(false);
     tab.draw();
-    if (!tab.app().seeking()) return true;
+    if (!tab.app().seeking() && !tab.app().workbench().is_loading()) return true;
   }
   return false;
 }
@@ -227,6 +227,8 @@ std::string perform(const Gesture& gesture, BrowserTab& tab) {
   } else if (verb == "prefer") {
     tab.set_preferences(rest.find("reduced-motion") != std::string::npos,
                         rest.find("screen-reader") != std::string::npos);
+  } else if (verb == "load-slowly") {
+    tab.load_slowly();
   } else if (verb == "load") {
     tab.load(rest);
   } else if (tab.is_open()) {

@@ -36,7 +36,7 @@ std::vector<Course> course_of(const lab::Lesson& lesson) {
     Course one{timeline->digest(), 0, timeline->now_us(), {}};
     for (const sim::Command& command : step.acts) REQUIRE(timeline->act(command).ok());
     classroom::EventBudget budget;
-    one.run = classroom::run_step(*timeline, step, budget);
+    one.run = classroom::run_step(*timeline, step, budget).finish();
     one.ends = timeline->digest();
     all.push_back(one);
   }

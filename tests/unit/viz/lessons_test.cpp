@@ -127,7 +127,7 @@ TEST_SUITE("lessons") {
         open_step(step, timeline);
         for (const sim::Command& command : step.acts) REQUIRE(timeline->act(command).ok());
         classroom::EventBudget budget;
-        REQUIRE(classroom::run_step(*timeline, step, budget).reached);
+        REQUIRE(classroom::run_step(*timeline, step, budget).finish().reached);
         for (const auto& answer : step.answers) {
           const bool praised = answer.why.rfind("Right.", 0) == 0;
           EXPECT_MESSAGE(praised == answer.holds.holds(timeline->world()), lesson.name, ": ", answer.says);
@@ -261,7 +261,7 @@ TEST_SUITE("lessons") {
         lab::LessonStep until = step;
         if (is_it) until.goal = step.stops.at(claim.stop - 1).when;
         classroom::EventBudget budget;
-        REQUIRE(classroom::run_step(*timeline, until, budget).reached);
+        REQUIRE(classroom::run_step(*timeline, until, budget).finish().reached);
       }
       EXPECT_MESSAGE(lab::Predicate::parse(claim.holds).value().holds(timeline->world()),
                      std::string(claim.lesson), " ", claim.step, ".", claim.stop, ": ",
@@ -303,7 +303,7 @@ TEST_SUITE("lessons") {
         open_step(step, a);
         lab::Timeline b(classroom::compared_scenario(*a, step).value());
         classroom::EventBudget budget;
-        REQUIRE(classroom::run_step(*a, step, budget).reached);
+        REQUIRE(classroom::run_step(*a, step, budget).finish().reached);
         b.run_until(a->now_us());
         expect_sent(*a, kSent[compared][0]);
         expect_sent(b, kSent[compared][1]);

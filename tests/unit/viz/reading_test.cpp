@@ -160,11 +160,10 @@ TEST_SUITE("reading") {
     }
     Asker teacher("?scenario=first_election&paused");
     REQUIRE(teacher.app().open_text("long.md", text).ok());
-    const base::Status refused = teacher.app().open_link("?lesson=long&answer=10");
-    REQUIRE_FALSE(refused.ok());
-    EXPECT(refused.error().message.find("step 1 never ends") != std::string::npos);
-    teacher.draw(2);
-    EXPECT(teacher.view("answer") == "1");
+    teacher.go("?lesson=long&answer=10");
+    teacher.draw(10);
+    EXPECT(teacher.app().notice().find("step 1 never ends") != std::string::npos);
+    EXPECT(teacher.card().title == "This run cannot be played.");
   }
 
   TEST_CASE("a link is reported as copied only when the host has copied it") {

@@ -122,7 +122,7 @@ TEST_SUITE("answers on the screen") {
           const std::vector<lab::AnswerStep>& steps = answer.run->variants[number].steps;
           bench.activity().hint();
           for (std::size_t step = student.card().step; step < steps.size(); ++step) {
-            for (int frame = 0; frame < 100; ++frame) bench.advance(0.1);
+            for (int frame = 0; frame < 100; ++frame) bench.advance(0.1, false);
             EXPECT((!student.card().waits && student.card().step == step));
             EXPECT(steps[step].holds->holds(bench.timeline().world()));
             if (step + 1 < steps.size()) bench.activity().next();

@@ -301,6 +301,7 @@ Gestures Visitor::arrive() {
   Gestures gestures{base::text("size ", any_of(kSizes))};
   const char* preferences = any_of(std::array{"", "", "reduced-motion", "screen-reader"});
   if (*preferences != '\0') gestures.push_back(base::text("prefer ", preferences));
+  if (below(3) == 0) gestures.emplace_back("load-slowly");
   const std::string address = any_address();
   gestures.push_back("load " + (below(3) == 0 ? edited_address(address, link_edits(address)) : address));
   if (below(6) == 0) gestures.push_back(any_file());

@@ -105,19 +105,6 @@ void CorrectionWatch::look(const sim::World& world) {
   }
 }
 
-Corrections corrections_of(const Scenario& recording) {
-  constexpr std::size_t kMaxSteps = 1'000'000;  // the screen waits for the result
-  Run run(std::make_shared<const Scenario>(recording));
-  run.stop_telling();
-  const Journal journal = journal_of(recording);
-  CorrectionWatch watch;
-  for (std::size_t step = 0; step < kMaxSteps && run.has_due(recording.end_us(), journal); ++step) {
-    run.step(journal);
-    watch.look(run.world());
-  }
-  return watch.found();
-}
-
 std::string explain(const Corrections& corrections) {
   if (corrections.empty()) return {};
   std::string text = base::text(
@@ -128,10 +115,20 @@ std::string explain(const Corrections& corrections) {
   return text;
 }
 
-std::string with_corrections(std::string message, const Scenario& recording) {
-  const std::string sentences = explain(corrections_of(recording));
-  if (sentences.empty()) return message;
-  return message + (message.ends_with('.') ? " " : ". ") + sentences;
+Resumable<std::string> with_corrections(std::string message, const Scenario& recording) {
+  constexpr std::size_t kMaxSteps = 1'000'000;
+  Run run(std::make_shared<const Scenario>(recording));
+  run.stop_telling();
+  const Journal journal = journal_of(recording);
+  CorrectionWatch watch;
+  for (std::size_t step = 0; step < kMaxSteps && run.has_due(recording.end_us(), journal); ++step) {
+    run.step(journal);
+    watch.look(run.world());
+    co_yield 1;
+  }
+  const std::string sentences = explain(watch.found());
+  if (sentences.empty()) co_return std::move(message);
+  co_return message + (message.ends_with('.') ? " " : ". ") + sentences;
 }
 
 }  // namespace raftarium::lab

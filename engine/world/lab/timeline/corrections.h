@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "lab/scenario/scenario.h"
+#include "lab/timeline/resumable.h"
 #include "sim/world.h"
 
 namespace raftarium::lab {
@@ -35,12 +36,10 @@ class CorrectionWatch {
   Corrections found_;
 };
 
-// Replays a recording to find the corrections that concern it. Looks at the first million steps.
-Corrections corrections_of(const Scenario& recording);
-
 // Sentences for a replay that differs from its recording. Empty if there are no corrections.
 std::string explain(const Corrections& corrections);
-// `message` followed by those sentences, or unchanged if no correction concerns the recording.
-std::string with_corrections(std::string message, const Scenario& recording);
+// `message` followed by those sentences, or unchanged if no correction concerns the recording. Replays its first
+// million steps to find out.
+Resumable<std::string> with_corrections(std::string message, const Scenario& recording);
 
 }  // namespace raftarium::lab
