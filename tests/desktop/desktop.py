@@ -4,7 +4,9 @@ Checks the engine's state, which the program writes to a file (driver.py), and n
 for people to look at. A test is a window and its steps; each step continues where the one before ended.
 """
 
+import json
 import os
+import subprocess
 import time
 from pathlib import Path
 
@@ -195,6 +197,35 @@ def test_the_wheel_files_and_the_clipboard(open_window):
     a_cancelled_film_leaves_no_file(desktop)
     files_are_dropped_in(desktop, session)
     the_link_goes_to_the_clipboard(desktop, "#s=")
+
+
+def busy_link(programs, folder, seconds):
+    end = seconds * 1_000_000
+    busy = {"raftarium": 8, "title": "Busy", "duration": "600s", "cluster": {"members": 15, "tick": "1ms"}}
+    document = folder / "busy.json"
+    document.write_text(json.dumps({
+        "session": 1, "name": "busy", "scenario": busy, "at": 0, "time_us": end, "event": 0, "digest": "0",
+        "branches": [{"parent": 0, "name": "main", "end_us": end, "end_event": 0, "acts": []}]}))
+    link = folder / f"busy_{seconds}.txt"
+    link.write_text(subprocess.check_output([programs / "raftarium-cli", "share", document], text=True))
+    return link
+
+
+def test_responds_while_a_long_link_opens(open_window, programs, tmp_path):
+    def notice(words):
+        return desktop.until(words, lambda s: words in s["view"]["notice"])
+
+    too_long = busy_link(programs, tmp_path, 600)
+    desktop = open_window(too_long.read_text().strip())
+    notice("Opening the link")
+    notice("at most 2,000,000 events")
+    desktop.drop(too_long, "gallery.field")
+    notice("Opening the link")
+    desktop.drop(scenario("split_brain"), "gallery.field")
+    desktop.until("the work ends", lambda s: s["view"]["scenario"] == "split_brain" and not s["view"]["notice"])
+    desktop.drop(busy_link(programs, tmp_path, 10), "member.1")
+    assert notice("Opening the link")["view"]["scenario"] == "split_brain"
+    desktop.until("it is open", lambda s: s["frame"]["title"] == "Busy" and s["frame"]["time_us"] == 10_000_000)
 
 
 # --- left alone, and left for good ------------------------------------------------------------------------------

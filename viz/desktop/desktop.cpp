@@ -56,17 +56,53 @@ class Desktop {
 
   base::Status run(std::int64_t at_us) {
     has_app_ = true;
+    const std::string link = link_in({options_.file});
+    if (app_.prepare_link(link)) {
+      when_prepared(link, [this, at_us] { report(start(at_us)); });
+    } else if (base::Status started = start(at_us); !started) {
+      return started;
+    }
+    window_.run(app_, hooks());
+    return {};
+  }
+
+ private:
+  base::Status start(std::int64_t at_us) {
     if (base::Status opened = open_at_start(); !opened) return opened;
     if (options_.nonstop) app_.set_nonstop();
     if (options_.present) app_.present();
     if (options_.paused && !app_.is_led()) app_.set_playing(false);
     if (at_us > 0) app_.seek(at_us);
     if (options_.speed > 0) app_.steer(cmd::SetSpeed{nearest_speed(options_.speed)});
-    window_.run(app_, hooks());
     return {};
   }
 
- private:
+  // A long document is played between frames. The user ends that by opening something else, or by an edit.
+  void when_prepared(const std::string& link, std::function<void()> open) {
+    const std::uint64_t mine = ++openings_;
+    if (!app_.prepare_link(link)) return open();
+    const auto place = [this] { return std::pair(app_.workbench().revision(), app_.cover()); };
+    window_.between_frames([=, this, before = place(), open = std::move(open)] {
+      if (mine != openings_) return false;
+      const bool is_wanted = place() == before;
+      if (app_.prepare_link(is_wanted ? link : "")) return true;
+      if (is_wanted) open();
+      return false;
+    });
+  }
+
+  void open(const std::vector<std::string>& names) {
+    when_prepared(link_in(names), [this, names] { report(documents_.open(names)); });
+  }
+
+  void paste() {
+    const std::optional<std::string> text = pasted_document(app_);
+    if (!text) return;
+    when_prepared(*text, [this, text] {
+      report(lab::is_any_link(*text) ? app_.open_link(*text) : app_.open_text("pasted", *text));
+    });
+  }
+
   Host host() {
     Host host;
     host.dark = !options_.light;
@@ -113,8 +149,8 @@ class Desktop {
 
   Window::Hooks hooks() {
     Window::Hooks hooks;
-    hooks.dropped = [this](const std::vector<std::string>& paths) { report(documents_.open(paths)); };
-    hooks.pasted = [this] { open_pasted(app_); };
+    hooks.dropped = [this](const std::vector<std::string>& paths) { open(paths); };
+    hooks.pasted = [this] { paste(); };
     hooks.shortcut = [this](const std::string& keys) { press(keys); };
     hooks.closing = [this] { documents_.carry_out({FileCommand::Kind::Quit}); };
     hooks.each_round = [this] {
@@ -182,7 +218,7 @@ class Desktop {
     if (command.kind == FileCommand::Kind::Open) return browse(FileDialog::Kind::OpenFiles);
     after_frame([this, command] {
       if (command.kind == FileCommand::Kind::ListRecent) return show_open_view();
-      if (command.kind == FileCommand::Kind::OpenPath) return report(documents_.open({command.path}));
+      if (command.kind == FileCommand::Kind::OpenPath) return open({command.path});
       documents_.carry_out(command);
     });
   }
@@ -208,7 +244,7 @@ class Desktop {
     after_frame([this, kind] {
       const FileDialog::Answer chosen = files_.ask(kind);
       if (!chosen) return show_open_view();
-      if (!chosen->empty()) report(documents_.open(*chosen));
+      if (!chosen->empty()) open(*chosen);
     });
   }
 
@@ -268,6 +304,7 @@ class Desktop {
   };
   std::set<std::string> unstored_;               // names whose last write has failed
   std::uint64_t listed_at_ = ~std::uint64_t{0};  // Window::handled() when the recent files were listed
+  std::uint64_t openings_ = 0;                   // of files and links so far
   bool has_app_ = false;                         // App's constructor may already store something
   Searcher searcher_{news_, search_on_all_cores};
   Searcher checker_{news_, [](const std::string& request, const Searcher::GoOn& go_on) {

@@ -10,6 +10,7 @@
 #include "viz/actions/link_view.h"
 #include "viz/actions/log_table.h"
 #include "viz/desktop/follower.h"
+#include "viz/desktop/save_plan.h"
 #include "viz/watch/watch.h"
 
 namespace raftarium::viz {
@@ -52,14 +53,18 @@ base::Status follow_files(App& app, const std::vector<std::string>& names,
   return {};
 }
 
-void open_pasted(App& app) {
-  if (app.is_covered() || ImGui::GetIO().WantTextInput) return;
+std::string link_in(const std::vector<std::string>& names) {
+  if (names.size() != 1) return {};
+  return is_any_link(names.front()) ? names.front() : text_on_disk(names.front());
+}
+
+std::optional<std::string> pasted_document(const App& app) {
+  if (app.is_covered() || ImGui::GetIO().WantTextInput) return std::nullopt;
   const char* const text = ImGui::GetClipboardText();
-  if (text == nullptr || (!is_log_table(text) && !is_any_link(text))) return;
+  if (text == nullptr || (!is_log_table(text) && !is_any_link(text))) return std::nullopt;
   if (app.view() == View::Logs && (is_log_table(text) || !is_any_link(text)))
-    return;  // the editor takes it
-  const base::Status opened = is_any_link(text) ? app.open_link(text) : app.open_text("pasted", text);
-  if (!opened) app.say(opened.error().message, true);
+    return std::nullopt;  // the editor takes it
+  return text;
 }
 
 }  // namespace raftarium::viz

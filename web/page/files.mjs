@@ -82,6 +82,8 @@ export function connectFiles({ program, link, logs, aside, typing, tell, wake, p
     }
     if (files.length === 1 && first.file.size <= mostBytes) {
       const bytes = new Uint8Array(await first.file.arrayBuffer());
+      const text = new TextDecoder().decode(bytes);
+      if (text.includes('#d=') && !await prepare(text)) return;
       refused = open(first.name, bytes);
       if (!refused || isOurs(bytes)) return tell(refused);
     }
