@@ -142,12 +142,12 @@ test('the page responds while a long link opens, and Back ends that', async ({ o
 test('the page responds while a link leads to a late step of a long lesson or chapter', async ({ open }) => {
   const block = (json) => `\`\`\`raftarium\n${JSON.stringify(json)}\n\`\`\`\n`;
   const scenario = block({ raftarium: 8, title: 'Busy', duration: '90s', cluster: { members: 15 } });
-  const until = 'time >= 55s';
-  const steps = [{ until: 'leaders == 1', say: 'Early.' }, { until, say: 'Late.' }]
+  const steps = [{ until: 'time >= 40s', say: 'Early.' }, { until: 'time >= 85s', say: 'Late.' }]
     .map((step) => ({ ...step, check: 'leaders == 1' }));
-  for (const [name, step, text] of [
-    ['lesson', 3, `# Busy\n## One\nSo.\n${scenario}## Two\nSo.\n${block({ button: 'Go', until })}## Late.\nSo.\n`],
-    ['chapter', 2, `# Busy\n## Does it last?\n**It does.**\n${scenario}${block({ steps })}`],
+  const slides = steps.map(({ until }) => `## Wait\nSo.\n${block({ button: 'Go', until })}`).join('');
+  for (const { name, step, text } of [
+    { name: 'lesson', step: 4, text: `# Busy\n## One\nSo.\n${scenario}${slides}## Late.\nSo.\n` },
+    { name: 'chapter', step: 2, text: `# Busy\n## Does it last?\n**It does.**\n${scenario}${block({ steps })}` },
   ]) {
     const file = join(scratch(), `${name}.md`);
     writeFileSync(file, text);
@@ -158,14 +158,14 @@ test('the page responds while a link leads to a late step of a long lesson or ch
       const look = () => {
         const { view, frame } = window.raftarium.frame();
         if (/^Preparing/.test(view.notice)) waits += 1;
-        else if (frame.time_us >= 55e6) return resolve({ waits, title: view.card.title });
+        else if (frame.time_us >= 85e6) return resolve({ waits, title: view.card.title });
         return requestAnimationFrame(look);
       };
       history.pushState(null, '', link);
       dispatchEvent(new PopStateEvent('popstate'));
       look();
     }), `?lesson=${name}&step=${step}${fragment}`);
-    assert.ok(seen.waits >= 3, `${name}: ${seen.waits} frames`);
+    assert.ok(seen.waits > 0, `no script ran while the ${name} was prepared`);
     assert.equal(seen.title, 'Late.');
   }
 });

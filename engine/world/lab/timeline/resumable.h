@@ -77,7 +77,7 @@ struct ResumableResult<void> : ResumablePromise {
 template <class T = void>
 class [[nodiscard]] Resumable {
  public:
-  struct promise_type : ResumableResult<T> {
+  struct promise_type : ResumableResult<T> {  // NOLINT(readability-identifier-naming): the language's name
     Resumable get_return_object() {
       this->set_handle(coro::coroutine_handle<promise_type>::from_promise(*this));
       return Resumable(*this);
