@@ -54,13 +54,14 @@ bool may_edit(const Steering& steering, bool is_led) {
       [](const auto&) { return true; });
 }
 
-// Whether it leaves the activity, or does not touch its run.
+// Whether it leaves the activity, does not touch its run, or waits for that by itself.
 bool works_while_loading(const Steering& steering) {
   const auto* button = std::get_if<cmd::CardButton>(std::get_if<cmd::CardCommand>(&steering));
   return match(
       steering, [](const cmd::Opening&) { return true; }, [](const cmd::AnswerCommand&) { return true; },
       [](const cmd::Share& share) { return !share.dares; }, [](const cmd::ToggleTheme&) { return true; },
-      [](const cmd::Say&) { return true; },
+      [](const cmd::Export&) { return true; }, [](const cmd::ToggleBreakpoint&) { return true; },
+      [](const cmd::ToggleSlowMotion&) { return true; }, [](const cmd::Say&) { return true; },
       [&](const auto&) { return button != nullptr && *button == cmd::CardButton::Leave; });
 }
 
@@ -132,7 +133,10 @@ void Dispatcher::dispatch(const Steering& steering) {
       [&](const cmd::ShareExercise& exercise) {
         bench.notices().report(to_.sharing.share_exercise(exercise));
       },
-      [&](const cmd::Export& file) { to_.sharing.export_file(file.word); },
+      [&](const cmd::Export& file) {
+        const auto save = [this, file] { to_.sharing.export_file(file.word); };
+        bench.is_loading() ? bench.loader().then(save) : save();
+      },
       [&](const cmd::ToggleTheme&) { to_.appearance.toggle_theme(); },
       [&](const cmd::ToggleControls&) {
         const bool all = bench.selection().all_controls = !bench.selection().all_controls;

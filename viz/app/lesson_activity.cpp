@@ -496,6 +496,10 @@ void LessonActivity::keep(lab::KeptSession& session) const {
   session.lesson.name = lesson_.name;
   session.lesson.at = step();
   session.lesson.begins.assign(step() + 1, {0, own_event_});
+  if (!skips_to_) return;
+  // The run is only halfway to that step, so restore() has to begin it again.
+  session.branches = lab::Timeline(session.scenario).kept();
+  session.other.reset();
 }
 
 // Begins the step again: its hints and the chosen answer are not stored. The user's own branches stay, as a detour.
@@ -508,7 +512,8 @@ void LessonActivity::restore(const lab::KeptSession& session) {
   }
   at_ = std::min(session.lesson.at, lesson_.steps.size() - 1);
   begin_step();
-  if (phase() == Phase::Over) return;
+  const bool has_begun = session.branches.all.front().end_event > 0 || session.branches.has_acts();
+  if (phase() == Phase::Over && has_begun) return;
   if (session.branches.all.size() > (comparing_step() != nullptr ? 2U : 1U)) return enter(Phase::Detour);
   skip_to(at_);
 }

@@ -1,5 +1,6 @@
 // Runs that take long to simulate: each frame does a part, and the work ends when the user leaves.
 
+#include <optional>
 #include <string>
 
 #include "asker.h"
@@ -161,6 +162,43 @@ TEST_SUITE("loading") {
       EXPECT(student.card().title == "Four");
       EXPECT(student.frame().digest == digest);
     }
+  }
+
+  TEST_CASE("a lesson that is stored on the way to its last step continues to that step") {
+    const std::string link = link_to(busy_lesson(R"(, "compare": "pre_vote=false")"), "&step=4");
+    std::optional<lab::KeptSession> halfway;
+    std::uint64_t digest = 0;
+    {
+      Asker student("?scenario=first_election&paused");
+      REQUIRE(student.app().open_link(link).ok());
+      student.draw(2);
+      REQUIRE(student.app().workbench().is_loading());
+      halfway = lab::read_session("halfway", to_json(student.app().session())).value();
+      wait_for_run(student);
+      digest = student.frame().digest;
+    }
+    Asker returning("?scenario=first_election&paused");
+    REQUIRE(returning.app().restore(*halfway, {}).ok());
+    wait_for_run(returning);
+    EXPECT(returning.card().title == "Four");
+    EXPECT(returning.frame().digest == digest);
+    EXPECT(returning.app().notice() == "");
+  }
+
+  TEST_CASE("an export waits for the run") {
+    std::string saved;
+    Host host;
+    host.save = [&](const std::string& /*name*/, const std::string& text) {
+      saved = text;
+      return base::Result<std::string>("Saved.");
+    };
+    Asker student("?scenario=first_election&paused", {1280, 800}, host);
+    REQUIRE(student.app().open_link(link_to(busy_lesson(), "&step=4")).ok());
+    student.app().steer(cmd::Export{"session"});
+    student.draw();
+    EXPECT(saved == "");
+    wait_for_run(student);
+    EXPECT(lab::parse_scenario("saved", saved).value().recording->digest == student.frame().digest);
   }
 
   TEST_CASE("what a link asks for after its moves waits for them") {
