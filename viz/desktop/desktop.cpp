@@ -81,7 +81,12 @@ class Desktop {
   void when_prepared(const std::string& link, std::function<void()> open) {
     const std::uint64_t mine = ++openings_;
     if (!app_.prepare_link(link)) return open();
-    const auto place = [this] { return std::pair(app_.workbench().revision(), app_.cover()); };
+    const auto place = [this] {
+      const Workbench& bench = app_.workbench();
+      // The welcome screen starts its cluster again by itself.
+      const bool welcomes = bench.chrome().card && bench.chrome().card->shape == Card::Shape::Welcome;
+      return std::pair(welcomes ? 0 : bench.revision(), app_.cover());
+    };
     window_.between_frames([=, this, before = place(), open = std::move(open)] {
       if (mine != openings_) return false;
       const bool is_wanted = place() == before;
