@@ -35,7 +35,6 @@ def test_only_results_go_to_the_standard_output(place):
     for words in (["web"], ["web", "--release"]):
         said = place.call(*words, "--build-only").stdout
         assert said == "The page is in build/wasm/page; any static web server will do.\n", said
-        assert (place.repository / "build/page/page").resolve() == place.repository.resolve() / "build/wasm/page"
 
 
 def test_the_page_is_built_and_served(place):

@@ -103,7 +103,7 @@ std::vector<Control> make_controls() {
       Control{"ask_raft", "Ask about Raft", "", text::kAskAboutRaft, "", "", Opens{"ask_raft"},
               Needs::Nothing},
       Control{"palette", "Command palette …", "", text::kFindAction, "/", "Ctrl + K", Opens{"palette"},
-              Needs::Nothing, "Ctrl + Shift + P"},
+              Needs::Nothing},
       Control{"course", "Open the course", "Course",
               "The table of contents: answers, lessons and exercises.", "", "", Opens{"course"},
               Needs::Nothing},

@@ -70,7 +70,6 @@ struct Control {
   // An Act applies to the selected member or to the whole network.
   std::variant<Steering, Act, Opens, Zoom, Toggle, Walk, ShowLarge, ToggleTab> does;
   Needs needs = Needs::Run;
-  const char* former_key = "";  // still works, but is no longer shown
 
   const char* words() const { return *brief == 0 ? label : brief; }
 };

@@ -221,7 +221,7 @@ void control_keys(const Frame& frame, Selection& selection, CommandSink& command
   Passing<ImGuiKey> taken;
   for (const Control& control : controls()) {
     if (keys != KeyScope::All && control.needs == Needs::Run) continue;
-    for (const char* text : {control.key, control.other_key, control.former_key}) {
+    for (const char* text : {control.key, control.other_key}) {
       const Chord chord = chord_of(text);
       if ((selection.stage.arranging && is_arrow(chord.key)) || (keys == KeyScope::WithCtrl && !chord.ctrl))
         continue;
@@ -242,7 +242,7 @@ void sign_keys(const Frame& frame, Selection& selection, CommandSink& commands, 
     const ImWchar sign = plus ? ImWchar{'+'} : characters[i];
     for (const Control& control : controls()) {
       if (keys != KeyScope::All && control.needs == Needs::Run) continue;
-      for (const char* text : {control.key, control.other_key, control.former_key}) {
+      for (const char* text : {control.key, control.other_key}) {
         const char own = chord_of(text).sign;
         if (own != 0 && sign == static_cast<ImWchar>(own)) perform(control, frame, selection, commands);
       }

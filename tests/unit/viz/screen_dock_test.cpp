@@ -192,14 +192,6 @@ TEST_SUITE("dock") {
     EXPECT(dock.view("popup") == "true");
     REQUIRE(dock.has("palette.crash"));
     EXPECT(dock.frame().event == event);  // K alone would have gone to the next commit
-    dock.key(ImGuiKey_Escape);
-    dock.draw(3);
-    ImGui::GetIO().AddKeyEvent(ImGuiMod_Ctrl, true);
-    dock.key(ImGuiKey_P, ImGuiMod_Shift);  // its former key
-    ImGui::GetIO().AddKeyEvent(ImGuiMod_Ctrl, false);
-    dock.draw(3);
-    REQUIRE(dock.has("palette.crash"));
-    EXPECT(dock.frame().requests.empty());  // P alone would have written
     dock.type("crash s2");
     EXPECT(dock.has("palette.crash"));
     EXPECT_FALSE(dock.has("palette.undo"));
