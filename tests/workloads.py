@@ -38,7 +38,7 @@ def passing_digest(outcome):
 def random_runs(call, profile, long):
     """Checks that the runs find no failure, and returns their digest and counts."""
     seeds = int(os.environ.get("RAFTARIUM_DIGEST_SEEDS") or (10_000 if long else 200))
-    return call.json(f"fuzz --profile {profile} --seeds 1..{seeds // 2} --json --shorten-seconds 0 --out .")
+    return call.json(f"fuzz --profile {profile} --seeds 1..{seeds // 2} --json --shrink-time 0s --out .")
 
 
 def experiment(call, question):

@@ -55,7 +55,7 @@ def test_our_engine_in_a_stage(space, engine, name):
 @pytest.mark.parametrize(
     "bug", long_except(BUGS, "second_vote", "log_not_compared", "read_without_quorum", "probe_stays_put"))
 def test_bug_switch(space, engine, bug):
-    found = space.result("--no-scenarios --seeds 1..3000 --shorten-seconds 0", [engine, bug])
+    found = space.result("--no-scenarios --seeds 1..3000 --shrink-time 0s", [engine, bug])
     assert found.get("rule") in BUGS[bug], found.get("verdict")
 
 
@@ -79,7 +79,7 @@ def test_scenario_shows_mistake(space, mistake):
 @pytest.mark.parametrize("bug", long_except([*MISTAKES, "log_not_compared"], "log_not_compared"))
 def test_bug_is_found_shrunk_and_replayed(space, engine, bug):
     program, rules = ([*PAPER, bug], MISTAKES[bug][0]) if bug in MISTAKES else ([engine, bug], BUGS[bug])
-    found = space.result("--no-scenarios --seeds 1..500 --shorten-seconds 3600", program)
+    found = space.result("--no-scenarios --seeds 1..500 --shrink-time 3600s", program)
     assert found.get("rule") in rules and found["actions"] <= 12, found.get("verdict")
     space.call(f"check {found.get('scenario')}", program, 1, f"Broken: {found.get('rule')}.")
     space.call(f"check --seed {found.get('seed')}", program, 1, f"Broken: {found.get('rule')}.")
@@ -127,7 +127,7 @@ def test_warning_if_runs_differ(space):
 ONE_WRITE = {"at_ms": 200, "do": "put", "key": "1", "value": "7", "through": "S3"}
 ODD_PROGRAMS = (
     ("prints", "", "Line 3 of the standard output of n2 is not JSON", "n2 | about to prints"),
-    ("hangs", "--answer-seconds 3", "n2 has not printed tick_ok within 3 s", "n2 | about to hangs"),
+    ("hangs", "--answer-timeout 3s", "n2 has not printed tick_ok within 3 s", "n2 | about to hangs"),
     ("dies", "", "n2 ended with exit status 1", "KeyError: 'no such peer'"),
     ("eats", "--memory-mb 200", "n2 ended with exit status 1", "MemoryError"),
     ("floods", "", "n2 prints more than 10000 lines"),

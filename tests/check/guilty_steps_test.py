@@ -119,5 +119,5 @@ def test_no_op_entry_does_not_hide_a_forgotten_vote(space, engine):
 
 @pytest.mark.parametrize("switch", long_except(SWITCHES, "ack_before_sync"))
 def test_switch_in_a_random_run(space, engine, switch):
-    found = space.result("--no-scenarios --seeds 1..300 --shorten-seconds 0", [engine, switch])
+    found = space.result("--no-scenarios --seeds 1..300 --shrink-time 0s", [engine, switch])
     assert_verdict(found, *SWITCHES[switch])

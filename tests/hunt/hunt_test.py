@@ -32,7 +32,7 @@ def test_random_runs_find_no_failure(call, long, profile):
 @pytest.mark.skipif(not shutil.which("parallel"), reason="GNU parallel is not installed")
 def test_four_shards_make_the_whole(call, cli, tmp_path):
     """The lines of assets/docs/engineers/hunting.md."""
-    search = "fuzz --profile liveness --seeds 1..22 --bug vote_not_persisted --shorten-seconds 0 --json"
+    search = "fuzz --profile liveness --seeds 1..22 --bug vote_not_persisted --shrink-time 0s --json"
     line = f"{shlex.quote(str(cli))} {search} --jobs 1 --shard {{}}/4 > shard_{{}}.json"
     subprocess.run(["parallel", line, ":::", "1", "2", "3", "4"], check=False,
                    env={**os.environ, "HOME": str(tmp_path)})
@@ -142,7 +142,7 @@ def test_fuzz_shrinks_and_saves_a_counterexample(call):
 
 def test_fuzz_finds_a_bug_and_a_goal(call):
     call("fuzz --bug log_not_compared --seeds 1..5", 1, "BUG: ", "although the candidate's log")
-    call("fuzz --scenario three.json --from-ms 900 --profile clocks --goal 'leaders == 2' --shorten-seconds 1",
+    call("fuzz --scenario three.json --from 900ms --profile clocks --goal 'leaders == 2' --shrink-time 1s",
          1, "FOUND goal in 1", "none was checked")
 
 
@@ -150,12 +150,12 @@ def test_fuzz_refuses_wrong_options(call):
     for wrong, words in (("--seeds 5..1", "FIRST..LAST"), ("--shard 5/4", "I from 1 to N"), ("--shard 2", "I/N"),
                          ("--profile strom", '"storm"'), ("--bug second_vot", '"second_vote"'),
                          ("--goal 'leaders =='", "--goal: "), ("--scenario none.json", "none.json"),
-                         ("--scenario three.json --from-ms 2000", "at most 1s")):
+                         ("--scenario three.json --from 2000ms", "at most 1s")):
         call(f"fuzz {wrong}", 2, words)
 
 
 def test_ctrl_c_keeps_what_was_found(call, cli):
-    words = ["fuzz", "--profile", "liveness", "--minutes", "5", "--bug", "vote_not_persisted", "--json"]
+    words = ["fuzz", "--profile", "liveness", "--time-limit", "5m", "--bug", "vote_not_persisted", "--json"]
     with subprocess.Popen([cli, *words], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
         process.stderr.readline()  # the first seed that fails
         process.send_signal(signal.SIGINT)

@@ -128,7 +128,7 @@ def test_other_spellings(call):
 def test_numbers_are_decimal(call):
     assert (call("measure failover --runs 0100 --seed 09 --link").stdout ==
             call("measure failover --runs 100 --seed 9 --link").stdout)
-    call(["export", write("s.json", scenario(8, {})), "-f", "story", "--until-ms", "0.5s"])
+    call(["export", write("s.json", scenario(8, {})), "-f", "story", "--until", "0.5s"])
 
 
 def test_compare_reports_different_versions(call):

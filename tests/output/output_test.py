@@ -207,7 +207,7 @@ def test_no_option_is_ignored(refused):
             ("export s.json -f svg --until 0s", "--until"), ("share s.json --title T", "--title"),
             ("check run.ndjson --seed 3", "--seed"), ("check run.ndjson --out here", "--out"),
             (f"check s.json --shrink-time 5s {SKELETON}", "--shrink-time"),
-            (f"check --seed 1 --shorten-seconds 5 {SKELETON}", "--shorten-seconds"),
+            (f"check --seed 1 --shrink-time 5s {SKELETON}", "--shrink-time"),
             ("fuzz --merge a.json --jobs 2", "--jobs"), ("bugs --jobs 2", "--jobs"),
             ("fuzz --merge a.json --set members=3", "--set"), ("export run.ndjson -f svg --preset etcd", "--preset"),
             ("share s.json s.json --set members=3", "--set"), ("run s.json --preset ''", "--preset"),

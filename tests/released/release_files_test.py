@@ -163,7 +163,7 @@ def test_shards_of_random_runs(call, release):
         return call(["fuzz", "--merge", release / "fuzz/shard_1.json", other, "--json"], None)
 
     def played(options=""):
-        line = f"fuzz --seeds {seeds} --bug second_vote --shard 2/2 --shorten-seconds 0 --json {options}"
+        line = f"fuzz --seeds {seeds} --bug second_vote --shard 2/2 --shrink-time 0s --json {options}"
         return write("shard.json", call(line, None).stdout)
 
     def check_merged(done):

@@ -276,7 +276,7 @@ class Checking {
     if (is_random_run && !request_.profile.empty()) line += " --profile " + request_.profile;
     if (is_random_run && request_.servers != 0) line += base::text(" --servers ", request_.servers);
     if (is_random_run && request_.election_ms != 0)
-      line += base::text(" --election-ms ", request_.election_ms);
+      line += base::text(" --election-timeout ", request_.election_ms, "ms");
     return line + (request_.has_lab() ? " " : " -- ") + setup_.program.command_line();
   }
 

@@ -164,15 +164,15 @@ CLI::App* add_compare(CLI::App& program, raftarium::cli::CompareRequest& request
 
 void add_target_options(CLI::App& command, raftarium::cli::TargetOptions& options) {
   add_time_option(command,
-                  {"--from", "--from-ms", TimeUnit::Milliseconds, TimeUnit::Microseconds, 0, kHourUs,
+                  {"--from", TimeUnit::Microseconds, 0, kHourUs,
                    "Begin at this time of the scenario, such as 1.5s (default: 0s)"},
                   options.from_us);
   command.add_option("--goal", options.goal,
                      "Look for a state in which this predicate holds, instead of a failure");
-  add_time_option(command,
-                  {"--time-limit", "--minutes", TimeUnit::Minutes, TimeUnit::Seconds, 1, 60'000'000,
-                   "Stop after this real time, such as 90s or 10m"},
-                  options.limit_seconds);
+  add_time_option(
+      command,
+      {"--time-limit", TimeUnit::Seconds, 1, 60'000'000, "Stop after this real time, such as 90s or 10m"},
+      options.limit_seconds);
 }
 
 // --merge excludes all options that the command has so far.
@@ -197,7 +197,7 @@ CLI::App* add_fuzz(CLI::App& program, raftarium::cli::FuzzRequest& request) {
                                            "Use this scenario's cluster instead of random ones");
   add_target_options(*fuzz, request.target);
   add_setting_options(*fuzz, request.settings);
-  for (const char* from : {"--from", "--from-ms"}) fuzz->get_option(from)->needs(scenario);
+  fuzz->get_option("--from")->needs(scenario);
   fuzz->add_option("--bug", request.bugs, "Switch this bug on; `raftarium bugs` lists them")
       ->excludes(scenario);
   fuzz->add_option("--as-version", request.version,
@@ -205,11 +205,10 @@ CLI::App* add_fuzz(CLI::App& program, raftarium::cli::FuzzRequest& request) {
       ->check(number("a version", 1, raftarium::sim::kNewestVersion))
       ->excludes(scenario);
   fuzz->add_option("--out", request.out, "Folder for the failing scenarios (default: the current one)");
-  add_time_option(
-      *fuzz,
-      {"--shrink-time", "--shorten-seconds", TimeUnit::Seconds, TimeUnit::Seconds, 0, kDaySeconds,
-       "Time limit for shrinking each kind of failure; 0s: save it as it is (default: 60s)"},
-      request.shorten_seconds);
+  add_time_option(*fuzz,
+                  {"--shrink-time", TimeUnit::Seconds, 0, kDaySeconds,
+                   "Time limit for shrinking each kind of failure; 0s: save it as it is (default: 60s)"},
+                  request.shorten_seconds);
   add_shard_options(*fuzz, request.shard, request.merge);
   add_hunt_options(*fuzz, request.options);
   return fuzz;
@@ -333,12 +332,11 @@ CLI::App* add_bugs(CLI::App& program, raftarium::cli::BugsRequest& request) {
   CLI::Option* check =
       bugs->add_flag("--check", request.check,
                      "Find each bug by its scenario, by seeds and by exploration; exit code 1 if too few");
-  const auto limits =
-      add_time_option(*bugs,
-                      {"--time-limit", "--seconds", TimeUnit::Seconds, TimeUnit::Seconds, 0, kDaySeconds,
-                       "Time limit for random runs per bug; 0s: none (default: 60s)"},
-                      request.seconds);
-  for (CLI::Option* limit : limits) limit->needs(check);
+  add_time_option(*bugs,
+                  {"--time-limit", TimeUnit::Seconds, 0, kDaySeconds,
+                   "Time limit for random runs per bug; 0s: none (default: 60s)"},
+                  request.seconds)
+      ->needs(check);
   add_hunt_options(*bugs, request.options);
   return bugs;
 }
@@ -380,7 +378,7 @@ CLI::App* add_check(CLI::App& program, raftarium::cli::CheckRequest& request) {
       ->excludes(file);
   add_time_option(
       *check,
-      {"--election-timeout", "--election-ms", TimeUnit::Milliseconds, TimeUnit::Milliseconds, 60, 5000,
+      {"--election-timeout", TimeUnit::Milliseconds, 60, 5000,
        "Your shortest election timeout; faults last in proportion (default: 150ms; in real time: 1s)"},
       request.election_ms);
   check->add_flag("--story", request.story, "Print the whole run, with the program's standard error");
@@ -388,15 +386,15 @@ CLI::App* add_check(CLI::App& program, raftarium::cli::CheckRequest& request) {
   check->add_option("--out", request.out,
                     "Folder for the files of a failed run (default: the current one)");
   add_time_option(*check,
-                  {"--shrink-time", "--shorten-seconds", TimeUnit::Seconds, TimeUnit::Seconds, 0,
-                   kDaySeconds, "Time limit for shrinking; 0s: save the run as it is (default: 60s)"},
+                  {"--shrink-time", TimeUnit::Seconds, 0, kDaySeconds,
+                   "Time limit for shrinking; 0s: save the run as it is (default: 60s)"},
                   request.shorten_seconds);
   add_time_option(*check,
-                  {"--answer-timeout", "--answer-seconds", TimeUnit::Seconds, TimeUnit::Seconds, 1,
-                   kDaySeconds, "Real-time limit for init_ok and for each tick_ok (default: 10s)"},
+                  {"--answer-timeout", TimeUnit::Seconds, 1, kDaySeconds,
+                   "Real-time limit for init_ok and for each tick_ok (default: 10s)"},
                   request.program.answer_seconds);
   add_time_option(*check,
-                  {"--run-timeout", "--run-seconds", TimeUnit::Seconds, TimeUnit::Seconds, 0, kDaySeconds,
+                  {"--run-timeout", TimeUnit::Seconds, 0, kDaySeconds,
                    "Real-time limit for a run in virtual time; 0s: no limit (default: 300s)"},
                   request.program.run_seconds);
   check
@@ -496,11 +494,11 @@ int main(int argc, char** argv) {
       ->required();
   export_it->add_option("-o,--output", request.target, "File to write (default: standard output)");
   add_time_option(*export_it,
-                  {"--from", "--from-ms", TimeUnit::Milliseconds, TimeUnit::Microseconds, 0, kHourUs,
+                  {"--from", TimeUnit::Microseconds, 0, kHourUs,
                    "Start at this virtual time, such as 1.5s (default: 0s)"},
                   request.from_us);
   add_time_option(*export_it,
-                  {"--until", "--until-ms", TimeUnit::Milliseconds, TimeUnit::Microseconds, 0, kHourUs,
+                  {"--until", TimeUnit::Microseconds, 0, kHourUs,
                    "End at this virtual time (default: the scenario's end)"},
                   request.until_us);
   export_it->add_flag("--heartbeats", request.heartbeats,

@@ -38,9 +38,7 @@ bool grades_as_json(const CommandLine& line) {
   return line.value("--out") == "json" || output::extension_of(line.value("--out")) == ".json";
 }
 
-bool asks_for_shrinking(const CommandLine& line) {
-  return line.value("--shrink-time") + line.value("--shorten-seconds") != "0";
-}
+bool asks_for_shrinking(const CommandLine& line) { return line.value("--shrink-time") != "0"; }
 
 struct IgnoredOptions {
   const char* command;
@@ -60,18 +58,17 @@ constexpr std::array<IgnoredOptions, 14> kIgnoredOptions{{
      [](const CommandLine& line) { return !line.has("--roster") && !line.has("--metadata"); },
      "without --roster, whose column gets the grades"},
     {"check",
-     "--seed --seeds --stage --election-timeout --election-ms --out --shrink-time --shorten-seconds "
-     "--answer-timeout --answer-seconds --run-timeout --run-seconds --memory-mb --jobs",
+     "--seed --seeds --stage --election-timeout --out --shrink-time --answer-timeout --run-timeout "
+     "--memory-mb --jobs",
      [](const CommandLine& line) { return line.has("file") && !line.has_program && !line.has("--lab"); },
      "without a program after --, because nothing is run"},
-    {"check", "--shrink-time --shorten-seconds",
+    {"check", "--shrink-time",
      [](const CommandLine& line) { return line.has("file") && asks_for_shrinking(line); },
      "with a file, because only random runs are shrunk"},
-    {"check", "--shrink-time --shorten-seconds",
+    {"check", "--shrink-time",
      [](const CommandLine& line) { return line.has("--seed") && asks_for_shrinking(line); },
      "with --seed, which plays the whole run; use --seeds"},
-    {"export", "--until --until-ms",
-     [](const CommandLine& line) { return line.value("--until") + line.value("--until-ms") == "0"; },
+    {"export", "--until", [](const CommandLine& line) { return line.value("--until") == "0"; },
      "with a time of 0; leave it out to export to the end"},
     {"fuzz", "--jobs", [](const CommandLine& line) { return line.has("--merge"); },
      "with --merge, which plays nothing"},

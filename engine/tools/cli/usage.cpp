@@ -50,8 +50,7 @@ bool takes_next(const CLI::Option& option, const std::string& word) {
 
 const char* plural_of(TimeUnit unit) {
   if (unit == TimeUnit::Microseconds) return "microseconds";
-  if (unit == TimeUnit::Milliseconds) return "milliseconds";
-  return unit == TimeUnit::Seconds ? "seconds" : "minutes";
+  return unit == TimeUnit::Milliseconds ? "milliseconds" : "seconds";
 }
 
 // Replaces a time with a unit by the number that the option's variable gets. Returns an error message, if any.
@@ -68,18 +67,6 @@ std::string convert_time(const TimeOption& option, std::string& word) {
     return std::string("expected a whole number of ") + plural_of(option.unit) + got;
   word = std::to_string(*time_us / unit_us);
   return {};
-}
-
-// The same for the older form, which takes a bare number.
-std::string convert_number(const TimeOption& option, std::string& word) {
-  if (base::has_unit(word) && word.find_first_of("0123456789") != std::string::npos)
-    return convert_time(option, word);
-  const std::int64_t factor =
-      static_cast<std::int64_t>(option.number_unit) / static_cast<std::int64_t>(option.unit);
-  std::string wrong =
-      number(plural_of(option.number_unit), (option.low + factor - 1) / factor, option.high / factor)(word);
-  if (wrong.empty()) word = std::to_string(std::stoll(word) * factor);
-  return wrong;
 }
 
 }  // namespace
@@ -129,20 +116,10 @@ void read_integers_as_decimal(CLI::App& command) {
   for (CLI::App* inner : command.get_subcommands({})) read_integers_as_decimal(*inner);
 }
 
-std::array<CLI::Option*, 2> add_time_option(CLI::App& command, const TimeOption& option,
-                                            std::int64_t& variable) {
-  CLI::Option* with_unit = command.add_option(option.name, variable, option.help)
-                               ->transform(CLI::Validator(
-                                   [option](std::string& word) { return convert_time(option, word); }, ""))
-                               ->type_name("TIME");
-  CLI::Option* with_number =
-      command
-          .add_option(option.number_name, variable,
-                      std::string("The same in ") + plural_of(option.number_unit))
-          ->transform(
-              CLI::Validator([option](std::string& word) { return convert_number(option, word); }, ""))
-          ->excludes(with_unit);
-  return {with_unit, with_number};
+CLI::Option* add_time_option(CLI::App& command, const TimeOption& option, std::int64_t& variable) {
+  return command.add_option(option.name, variable, option.help)
+      ->transform(CLI::Validator([option](std::string& word) { return convert_time(option, word); }, ""))
+      ->type_name("TIME");
 }
 
 }  // namespace raftarium::cli

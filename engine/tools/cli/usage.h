@@ -2,7 +2,6 @@
 // Error messages for command lines. Like all our errors they say what was found, what was expected, and the closest
 // known word.
 
-#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -23,25 +22,16 @@ CLI::Validator number(const std::string& what, std::int64_t low, std::int64_t hi
 void read_integers_as_decimal(CLI::App& command);
 
 // The units of time options, in microseconds.
-enum class TimeUnit : std::int64_t {
-  Microseconds = 1,
-  Milliseconds = 1000,
-  Seconds = 1'000'000,
-  Minutes = 60'000'000
-};
+enum class TimeUnit : std::int64_t { Microseconds = 1, Milliseconds = 1000, Seconds = 1'000'000 };
 
-// An option that takes a time with its unit, "--from 1.5s", and its older form that takes a number, "--from-ms 1500".
+// An option that takes a time with its unit: "--from 1.5s".
 struct TimeOption {
   const char* name;
-  const char* number_name;
-  TimeUnit number_unit;
   TimeUnit unit;  // of the variable and of the limits; a finer time is refused
   std::int64_t low;
   std::int64_t high;
   const char* help;
 };
-// Adds both forms, which exclude each other, and returns them. The older form accepts a unit too.
-std::array<CLI::Option*, 2> add_time_option(CLI::App& command, const TimeOption& option,
-                                            std::int64_t& variable);
+CLI::Option* add_time_option(CLI::App& command, const TimeOption& option, std::int64_t& variable);
 
 }  // namespace raftarium::cli

@@ -90,6 +90,12 @@ const std::vector<Synonyms>& synonyms() {
       {"index", "entry logindex commitindex"},
       {"request", "id requestid"},
 
+      // Options of commands.
+      {"--time-limit", "minutes seconds"},
+      {"--shrink-time", "shortenseconds"},
+      {"--election-timeout", "electionms"},
+      {"--answer-timeout", "answerseconds"},
+      {"--run-timeout", "runseconds"},
       // The file.
       {"raftarium", "version format formatversion apiversion schemaversion"},
       {"title", "name heading scenario"},

@@ -18,7 +18,7 @@ std::string said(const std::vector<std::string>& words) {
   program.require_subcommand(1);
   std::vector<std::string> files;
   std::string format;
-  std::int64_t from_ms = 0;
+  std::int64_t width = 0;
   bool flag = false;
   CLI::App* run = program.add_subcommand("run");
   run->add_option("files", files)->required();
@@ -27,7 +27,7 @@ std::string said(const std::vector<std::string>& words) {
   CLI::App* send = program.add_subcommand("export");
   send->add_option("file", format);
   send->add_option("-f,--format", format)->required();
-  send->add_option("--from-ms", from_ms)->check(number("milliseconds", 0, 1000));
+  send->add_option("--width", width)->check(number("pixels", 0, 1000));
   CLI::App* wal = program.add_subcommand("wal");
   wal->require_subcommand(1);
   for (const char* name : {"dump", "verify", "repair"}) {
@@ -60,12 +60,11 @@ TEST_CASE("an unknown option is reported with the closest known one") {
   EXPECT(said({"export", "-f", "--frob", "f"}).empty());  // "--frob" is the value of -f
 }
 
-TEST_CASE("a time option takes a unit, and its older form also a number") {
+TEST_CASE("a time option needs a unit") {
   const auto read = [](const std::vector<std::string>& words) -> std::string {
     CLI::App program;
     std::int64_t seconds = -1;
-    add_time_option(program, {"--limit", "--minutes", TimeUnit::Minutes, TimeUnit::Seconds, 1, 600, ""},
-                    seconds);
+    add_time_option(program, {"--limit", TimeUnit::Seconds, 1, 600, ""}, seconds);
     try {
       program.parse(std::vector<std::string>(words.rbegin(), words.rend()));
     } catch (const CLI::ParseError& error) {
@@ -75,25 +74,21 @@ TEST_CASE("a time option takes a unit, and its older form also a number") {
   };
   EXPECT(read({}) == "-1");
   EXPECT(read({"--limit", "1.5m"}) == "90");
-  EXPECT(read({"--minutes", "2"}) == "120");
-  EXPECT(read({"--minutes=30s"}) == "30");
   EXPECT(read({"--limit", "2"}) ==
          R"(--limit: expected a time with a unit, such as "1.5s" or "150ms", got "2")");
   EXPECT(read({"--limit", "1.5s"}) == R"(--limit: expected a whole number of seconds, got "1.5s")");
   EXPECT(read({"--limit", "1h"}) == R"(--limit: expected a time from 1s to 600s, got "1h")");
   EXPECT(read({"--limit=-1s"}) == R"(--limit: expected a time that is not negative, got "-1s")");
-  EXPECT(read({"--minutes", "0"}) == R"(--minutes: expected minutes from 1 to 10, got "0")");
-  EXPECT(read({"--minutes", "1", "--limit", "1m"}).find("excludes") != std::string::npos);
 }
 
 TEST_CASE("missing, superfluous and invalid arguments are reported with their command") {
   EXPECT(said({"run"}) == "run: files is required");
   EXPECT(said({"wal", "dump", "d", "x"}) == "dump: The following argument was not expected: x");
-  const std::string range = "export: --from-ms: expected milliseconds from 0 to 1000, got ";
-  EXPECT(said({"export", "f", "-f", "svg", "--from-ms", "abc"}) == range + "\"abc\"");
-  EXPECT(said({"export", "f", "-f", "svg", "--from-ms=1001"}) == range + "\"1001\"");
-  EXPECT(said({"export", "f", "-f", "svg", "--from-ms", "5x"}) == range + "\"5x\"");
-  EXPECT(said({"export", "f", "-fsvg", "--from-ms=7"}).empty());
+  const std::string range = "export: --width: expected pixels from 0 to 1000, got ";
+  EXPECT(said({"export", "f", "-f", "svg", "--width", "abc"}) == range + "\"abc\"");
+  EXPECT(said({"export", "f", "-f", "svg", "--width=1001"}) == range + "\"1001\"");
+  EXPECT(said({"export", "f", "-f", "svg", "--width", "5x"}) == range + "\"5x\"");
+  EXPECT(said({"export", "f", "-fsvg", "--width=7"}).empty());
   EXPECT(said({"run", "a", "b", "-q"}).empty());
 }
 

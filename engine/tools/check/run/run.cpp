@@ -110,7 +110,7 @@ bool Run::goes_on() {
   const std::int64_t most_seconds = setup_.program.run_seconds;
   if (!recording_.real_time && time_limit_.is_over()) {
     fail(Rule::Silence, base::text("the run has reached only ", base::seconds(now_us_), " after ",
-                                   most_seconds, " real seconds (--run-seconds)"));
+                                   most_seconds, " real seconds (--run-timeout)"));
   }
   return !is_over();
 }

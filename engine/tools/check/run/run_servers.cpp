@@ -113,7 +113,7 @@ std::optional<Run::Printed> Run::await(Server& server, const std::string& type) 
     const std::string_view rest = server.process->unfinished_line();
     fail(Rule::Silence,
          base::text(server.name, " has not printed ", type, " within ", setup_.program.answer_seconds,
-                    " s (--answer-seconds)",
+                    " s (--answer-timeout)",
                     rest.empty() ? "" : "; its last line has no end: ", excerpt(rest)),
          {server.last_input});
   }
