@@ -106,6 +106,19 @@ def test_submission_is_graded_by_an_assignment_with_reading(call):
         assert (grade["student"], grade["exercise"], grade["solved"]) == ("ada@example.org", "fastest_failover", True)
 
 
+@pytest.mark.parametrize("name, link", [("points.json", "assignment"), ("points.txt", "assignment"),
+                                        ("practice.json", "practice")])
+def test_submitted_turns_keep_their_grades(call, name, link):
+    def results(book):
+        return book["turns"], [(grade["student"], grade["exercise"], grade["solved"]) for grade in book["grades"]]
+
+    file = HERE / "tenth/homework" / name
+    turns, grades = results(read_json(file.with_name(f"{file.stem}_grades.json")))
+    assert (len(turns), len(grades)) == (3, 3 if link == "assignment" else 0)
+    assignment = read_json(HERE / "tenth/links.json")[link]
+    assert results(call.json(["grade", file, "--set", assignment, "--out", "json"], None)) == (turns, grades)
+
+
 @pytest.mark.parametrize("name", CHAPTERS)
 def test_link_of_a_chapter_contains_its_file(call, name):
     file = HERE / name

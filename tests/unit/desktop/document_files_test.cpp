@@ -431,6 +431,23 @@ TEST_CASE("the workspaces of the ninth release reopen a turn after its first mov
   }
 }
 
+TEST_CASE(
+    "the workspaces of the tenth release reopen an open board after its first move, with a rule off") {
+  const std::string text = json::read_given_file("tests/released/tenth/workspaces.json").value();
+  for (const nlohmann::json& then : nlohmann::json::parse(text)) {
+    CAPTURE(then["name"].get<std::string>());
+    Computer computer;
+    then["device"].get_to(computer.state);
+    Program program(computer);
+    EXPECT_FALSE(program.app.workbench().chrome().notice_is_bad);
+    EXPECT(program.screen.view("answer") == then["answer"].get<std::string>());
+    EXPECT(program.app.workbench().chrome().card.value().puzzle.value().made.size() == 1);
+    EXPECT(program.app.link_to_task(false).find("&off=" + then["off"].get<std::string>()) !=
+           std::string::npos);
+    if (then.contains("digest")) EXPECT(base::hex(program.digest()) == then["digest"].get<std::string>());
+  }
+}
+
 TEST_CASE("the File menu names the keys of macOS, and is under More in a narrow window") {
   Computer computer;
   Program program(computer);

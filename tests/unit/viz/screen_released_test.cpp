@@ -5,6 +5,7 @@
 #include <fstream>
 #include <map>
 #include <memory>
+#include <set>
 
 #include <nlohmann/json.hpp>
 
@@ -33,6 +34,7 @@ constexpr std::array kSinceSixth{"sixth"};
 constexpr const char* kSeventh = "seventh";
 constexpr const char* kEighth = "eighth";
 constexpr const char* kNinth = "ninth";
+constexpr const char* kTenth = "tenth";
 
 nlohmann::json released(const std::string& release, const std::string& file) {
   std::ifstream stream(RAFTARIUM_RELEASED "/" + release + "/" + file);
@@ -299,7 +301,8 @@ TEST_CASE("teachers' chapters of earlier releases open as files") {
                                 {"eighth/chapters/switch.md", "1"},
                                 {"ninth/chapters/disks.md", "tear"},
                                 {"ninth/chapters/lost_write.md", "hasty-leader"},
-                                {"ninth/chapters/turn.md", "1"}}) {
+                                {"ninth/chapters/turn.md", "1"},
+                                {"tenth/chapters/board.md", "hasty-leader"}}) {
     CAPTURE(each.first);
     const auto text = json::read_given_file(RAFTARIUM_RELEASED "/" + each.first);
     REQUIRE(screen.app().open_text(each.first.substr(each.first.rfind('/') + 1), text.value()).ok());
@@ -308,9 +311,9 @@ TEST_CASE("teachers' chapters of earlier releases open as files") {
   }
 }
 
-TEST_CASE(
-    "links of the ninth release open a turn after the same moves, at its choice, or with its repair") {
-  const nlohmann::json turns = released(kNinth, "turns.json");
+TEST_CASE("links of earlier releases open a turn after the same moves, at its choice, or with its repair") {
+  nlohmann::json turns = released(kNinth, "turns.json");
+  for (const nlohmann::json& then : released(kTenth, "turns.json")) turns.push_back(then);
   REQUIRE(turns.size() > 30);
   Screen screen;
   for (const nlohmann::json& then : turns) {
@@ -364,6 +367,69 @@ TEST_CASE("a first play of the ninth release, with a torn write, reopens from it
   expect_run(screen, then);
   EXPECT(screen.frame().cluster->client_failover);
   EXPECT(screen.has("disk.strip.1"));
+}
+
+TEST_CASE("links of the tenth release open a board with the same rule off, after the same moves") {
+  const nlohmann::json boards = released(kTenth, "boards.json");
+  REQUIRE(boards.size() > 20);
+  Screen screen;
+  for (const nlohmann::json& then : boards) {
+    CAPTURE(then["link"].get<std::string>().substr(0, 80));
+    expect_answer(screen, then);
+    EXPECT_FALSE(screen.app().workbench().chrome().notice_is_bad);
+    const AnswerCard& card = *screen.app().workbench().selection().answer;
+    const classroom::AnswerPosition& position = card.position;
+    const std::string off = position.off ? card.spec().puzzle->switches.at(*position.off).round : "";
+    EXPECT(off == then["off"].get<std::string>());
+    EXPECT(lab::to_link(position.moves.value()) == then["moves"].get<std::string>());
+    EXPECT(lab::to_link(position.friends_moves) == then.value("challenge", ""));
+    const std::string& title = screen.app().workbench().chrome().card.value().title;
+    EXPECT_MESSAGE((title.find(" it in ") != std::string::npos) == (then["state"] == "broken"), title);
+  }
+}
+
+TEST_CASE("links of the tenth release choose the controls, and keep the side panel closed") {
+  const nlohmann::json links = released(kTenth, "links.json");
+  for (const char* name : {"closed_side", "few_controls", "all_controls"}) {
+    CAPTURE(name);
+    const nlohmann::json& then = links[name];
+    Screen screen({1280, 800}, {}, Screen::Controls::AsStored);
+    REQUIRE(screen.app().open_link(then["link"].get<std::string>()).ok());
+    expect_run(screen, then);
+    EXPECT(screen.app().workbench().selection().member == raft::NodeId(2));
+    EXPECT(screen.has("panel.inspector") == then["has_side"].get<bool>());
+    EXPECT(screen.has("view.compare") == then["all_controls"].get<bool>());
+  }
+}
+
+TEST_CASE("an address of the tenth release keeps the reader's progress in a round") {
+  Screen screen;
+  expect_answer(screen, released(kTenth, "links.json")["progress"]);
+  const classroom::AnswerPosition& position = screen.app().workbench().selection().answer->position;
+  EXPECT(position.solver == classroom::AnswerPosition::Solver::Reader);
+  EXPECT(position.tried == std::set{position.variant});
+}
+
+TEST_CASE("a student of the tenth release keeps her session, controls, record and turns") {
+  Texts kept = released(kTenth, "device.json").get<Texts>();
+  expect_session(kept, 1, released(kTenth, "sessions.json").front());
+  const nlohmann::json links = released(kTenth, "links.json");
+  std::string saved;
+  Screen screen({1280, 800}, device_with(kept, saved), Screen::Controls::AsStored);
+  EXPECT(screen.app().workbench().selection().all_controls);
+  REQUIRE(screen.app().open_link("?answer=invent-done").ok());
+  screen.draw(3);
+  EXPECT(screen.sentence_in("record.rules").find(": 1 of 7 ") != std::string::npos);
+  REQUIRE(screen.app().open_link(links["story"].get<std::string>()).ok());
+  EXPECT(shows(screen, "2 of 10 rounds done, 1 of 10 points"));
+  for (const auto& each :
+       Texts{{"assignment", "homework/points.json"}, {"practice", "homework/practice.json"}}) {
+    REQUIRE(screen.app().open_link(links[each.first].get<std::string>()).ok());
+    screen.app().steer(cmd::Submit{});
+    screen.draw(3);
+    for (const char* key : {"student", "assignment", "turns"})
+      EXPECT(nlohmann::json::parse(saved)[key].dump() == released(kTenth, each.second)[key].dump());
+  }
 }
 
 TEST_CASE("a student of the eighth release keeps the reading that they have done in an assignment") {
