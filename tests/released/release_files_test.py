@@ -15,8 +15,8 @@ VERSIONS = {HERE / "third": 6, HERE / "fourth": 7, HERE / "fifth": 8, HERE / "si
 PAPER_RAFT = [sys.executable, "-B", "-S", str(HERE / "third_paper_raft.py")]
 # The lines of a `check` recording that make up its run. The other lines have texts that may be reworded.
 RUN_LINES = ("sent", "arrived", "lost", "tick", "told")
-# Recordings whose runs hit a bug that has been fixed since: the correction, and today's digest.
-CORRECTED = {HERE / "third/recordings/faults_532.json": ("failed_snapshot", "67ac5f532626f920")}
+# Recordings whose runs hit a bug that has been fixed since: today's digest.
+CORRECTED = {HERE / "third/recordings/faults_532.json": "67ac5f532626f920"}
 CHAPTERS = sorted(file.relative_to(HERE).as_posix() for file in HERE.glob("*/chapters/*.md"))
 FAULTY_CHAPTERS = ("eighth/chapters/attack.md", "eighth/chapters/false_check.md")
 
@@ -61,8 +61,8 @@ def check_figures(call, results, *arguments):
 @since("third", "recordings/*.json")
 def test_recording(call, file):
     result = call.json(["run", "--json", file], None)
-    corrections = [one["name"] for one in result.get("corrections", [])]
-    assert (*corrections, result["digest"]) == CORRECTED.get(file, (read_json(file)["recording"]["digest"],))
+    assert result["digest"] == CORRECTED.get(file, read_json(file)["recording"]["digest"])
+    assert bool(result["corrections"]) == (file in CORRECTED)
 
 
 @since("third", "session.json")

@@ -12,6 +12,7 @@
 #include "classroom/library.h"
 #include "json/given_text.h"
 #include "lab/scenario/link.h"
+#include "lab/scenario/release.h"
 #include "viz/actions/link_view.h"
 #include "viz/app/activity.h"
 #include "viz/app/counterexample_activity.h"
@@ -519,8 +520,7 @@ base::Status Opener::continue_session(lab::KeptSession session, const SessionSto
   const bool in_exercise =
       !session.exercise.empty() && tasks_.reopen_exercise(session.exercise, session.scenario);
   if (!in_lesson && !in_exercise) bench_.load(session.name, session.scenario);
-  std::optional<lab::Scenario> differing;
-  if (timeline.digest() != session.branches.digest) differing = timeline.recording(false);
+  const bool differs = timeline.digest() != session.branches.digest;
   sessions_.set_place(place);
   bench_.put({std::move(timeline), session.name, session.built_in});
   bench_.playback().set_playing(session.playing);
@@ -533,10 +533,11 @@ base::Status Opener::continue_session(lab::KeptSession session, const SessionSto
   if (session.activity && !bench_.is_led()) bench_.notices().report(continue_activity(session, can_return));
   sessions_.announce();
   bench_.refresh();
-  if (differing)
-    bench_.tell_difference(
-        "This version replays your session differently, so it may not look as you left it.",
-        std::move(*differing));
+  if (differs) {
+    bench_.say("Your session replays differently, so it may not look as you left it. " +
+                   lab::explain_difference(session.release),
+               true);
+  }
   return {};
 }
 

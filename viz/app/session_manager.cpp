@@ -1,5 +1,6 @@
 #include "viz/app/session_manager.h"
 
+#include "lab/scenario/release.h"
 #include "viz/actions/link_view.h"
 #include "viz/app/activity.h"
 #include "viz/drawing/text.h"
@@ -50,6 +51,7 @@ lab::KeptSession SessionManager::session() const {
   session.playing = bench_.playback().playing();
   session.scenario = bench_.timeline().root_to_save();
   session.branches = bench_.timeline().kept();
+  session.release = lab::this_release();
   if (const SideBySide* runs = bench_.runs(); bench_.has_variant()) {
     for (std::size_t at = 0; at < session.branches.all.size(); ++at) {
       if (session.branches.all[at].id == runs->other().branch()) session.other = at;

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "classroom/library.h"
+#include "lab/scenario/release.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/scripted_cluster.h"
 #include "lab/telling/leases.h"
-#include "lab/timeline/corrections.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/present_cluster.h"
 #include "viz/actions/acts.h"
@@ -16,14 +16,6 @@
 #include "viz/frame/summary.h"
 
 namespace raftarium::viz {
-namespace {
-
-lab::Resumable<> tell_corrections(Notices& notices, std::string message, lab::Scenario recording) {
-  const std::string explained = co_await lab::with_corrections(message, recording);
-  if (explained != message) notices.say(explained, true);
-}
-
-}  // namespace
 
 Workbench::Workbench(Chrome& chrome, Pacer& pacer, std::function<void()> cleared)
     : chrome_(chrome),
@@ -60,11 +52,6 @@ void Workbench::clear() {
 
 void Workbench::tell_warnings(const lab::Scenario& scenario) {
   if (!scenario.warnings.empty()) say("Warning: " + scenario.warnings.front() + '.', false);
-}
-
-void Workbench::tell_difference(const std::string& message, lab::Scenario recording) {
-  say(message, true);
-  loader_.add(tell_corrections(notices_, message, std::move(recording)));
 }
 
 void Workbench::load(const std::string& name, lab::Scenario scenario, bool built_in) {
@@ -376,7 +363,7 @@ void Workbench::compare_with_recording() {
   const std::string how = lab::how_it_diverges(played.scenario());
   const std::string differs = "The replay differs from the recording: " +
                               (how.empty() ? "its events have a different digest" : how);
-  tell_difference(differs + ".", played.scenario());
+  say(differs + ". " + lab::explain_difference(recording->release), true);
 }
 
 void Workbench::refresh() {

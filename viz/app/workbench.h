@@ -51,8 +51,6 @@ class Workbench {
   // The letter of the current run if there are two different ones, and otherwise 0.
   char compared_run() const { return !has_variant() ? '\0' : runs_->other_is_a() ? 'B' : 'A'; }
   void say(const std::string& notice, bool bad) { notices_.say(notice, bad); }
-  // Says that a replay differs from its recording, and then which corrections of the engine may be the reason.
-  void tell_difference(const std::string& message, lab::Scenario recording);
   // Shows the first warning about the settings, if there is one.
   void tell_warnings(const lab::Scenario& scenario);
   void wake() { pacer_.wake(); }

@@ -10,6 +10,7 @@
 #include "classroom/content_runs.h"
 #include "cli/commands.h"
 #include "json/given_file.h"
+#include "lab/scenario/release.h"
 #include "lab/scenario/rollout.h"
 #include "lab/telling/leases.h"
 #include "lab/telling/narration_fold.h"
@@ -41,10 +42,10 @@ nlohmann::json as_json(const std::vector<sim::KnownBugHit>& hits) {
   return all;
 }
 
-nlohmann::json as_json(const lab::Corrections& corrections) {
+nlohmann::json corrections_as_json(const lab::Scenario& scenario, const lab::Played& played) {
   nlohmann::json all = nlohmann::json::array();
-  for (const lab::Correction* correction : corrections)
-    all.push_back({{"name", correction->name}, {"what", correction->what}});
+  if (played.differs_from_recording && lab::may_be_corrected(scenario.recording->release))
+    all.push_back({{"name", "changelog"}, {"what", lab::explain_difference(scenario.recording->release)}});
   return all;
 }
 
@@ -113,7 +114,7 @@ nlohmann::json as_json(const std::string& file, const lab::Scenario& scenario, c
           {"refused", as_json(played.refused)},
           {"displaced", as_json(played.displaced)},
           {"known_bugs", as_json(played.known_bugs)},
-          {"corrections", as_json(played.corrections)},
+          {"corrections", corrections_as_json(scenario, played)},
           {"unlisted_violations", played.unlisted_violations},
           {"violations", violations}};
 }
@@ -317,7 +318,8 @@ int run(const RunOptions& options, std::ostream& out, std::ostream& err) {
       continue;
     }
     if (story || !played.ok) report(out, played);
-    if (!played.corrections.empty()) out << "  note  " << lab::explain(played.corrections) << '\n';
+    if (played.differs_from_recording)
+      out << "  note  " << lab::explain_difference(scenario->recording->release) << '\n';
     const bool is_old = scenario->cluster.version < sim::kNewestVersion;
     if (played.known_bugs.empty() ? story && !played.ok && is_old : story || !played.ok)
       note_old_version(out, scenario->cluster, played);

@@ -13,6 +13,7 @@
 #include "classroom/own_tasks.h"
 #include "gradebook/seating.h"
 #include "gradebook/turns.h"
+#include "lab/scenario/release.h"
 
 namespace raftarium::gradebook {
 
@@ -153,7 +154,8 @@ class Grader {
   static std::uint64_t digest_of(const classroom::Work& work) {
     base::Hasher hasher;
     hasher.add(work.answer + work.reason);
-    hasher.add(work.recording ? lab::to_json(*work.recording, false) : std::string());
+    // The same work may come as a file, which names its release, and as a link, which does not.
+    hasher.add(work.recording ? lab::to_json(lab::without_release(*work.recording), false) : std::string());
     return hasher.digest();
   }
 

@@ -26,7 +26,10 @@ ContentRuns runs_of_document(const lab::KeptSession& document, RunEnd end) {
   ContentRuns runs{timeline.recording(false)};
   runs.position = position;
   // With the saved digest, a replay that differs from what the user saw is reported.
-  if (!goes_on) runs.shown.recording->digest = branches.digest;
+  if (!goes_on) {
+    runs.shown.recording->digest = branches.digest;
+    runs.shown.recording->release = document.release;
+  }
   if (end != RunEnd::LastAction && (has_later_actions || branches.time_us < runs.shown.duration_us))
     runs.shown.warnings.push_back("the document was saved at " + base::seconds(branches.time_us) +
                                   ", so the rest of its run is left out; Save scenario keeps all of it");

@@ -181,8 +181,8 @@ struct Judgement {
   bool lacks_reason = false;  // the answer is right, but its reason is wrong or missing
 };
 
-inline constexpr const char* kReplayDiffers =
-    "the replay does not match the recording: the file was edited, or made by another version";
+// The refusal of a recording whose replay has another digest.
+std::string replay_differs(const lab::Recording& recording);
 
 // `exercise`: the student's variant, of any round.
 Judgement judge(const Exercise& exercise, const Work& work);

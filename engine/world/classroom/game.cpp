@@ -6,7 +6,6 @@
 
 #include "base/sort.h"
 #include "base/text.h"
-#include "lab/timeline/corrections.h"
 
 namespace raftarium::classroom {
 
@@ -31,7 +30,7 @@ std::string replay_game(const Exercise& level, const lab::Scenario& recording,
   }
   run.advance_to(recording.end_us());
   if (run.world().digest() == recording.recording->digest) return {};
-  return lab::with_corrections(kReplayDiffers, recording).finish();
+  return replay_differs(*recording.recording);
 }
 
 }  // namespace

@@ -11,8 +11,8 @@
 #include "classroom/level.h"
 #include "classroom/library.h"
 #include "classroom/repair.h"
+#include "lab/scenario/release.h"
 #include "lab/telling/action_words.h"
-#include "lab/timeline/corrections.h"
 #include "lab/timeline/run.h"
 #include "lab/timeline/timeline.h"
 
@@ -77,7 +77,7 @@ lab::Resumable<> play(const Exercise& exercise, const lab::Scenario& scenario, J
   }
   run.advance_to(end_us);
   if (run.world().digest() != scenario.recording->digest) {
-    judgement.refused = co_await lab::with_corrections(kReplayDiffers, scenario);
+    judgement.refused = replay_differs(*scenario.recording);
     co_return;
   }
   if (judgement.reached == exercise.goals.size()) co_return;
@@ -307,6 +307,11 @@ Judgement judge_in_round(const Exercise& exercise, std::uint32_t round, const Wo
 }
 
 }  // namespace
+
+std::string replay_differs(const lab::Recording& recording) {
+  return "the replay does not match the recording, so the file may have been edited. " +
+         lab::explain_difference(recording.release);
+}
 
 Judgement judge(const Exercise& exercise, const Work& work) {
   if (!exercise.has_rounds()) return judge_round(exercise, work).finish();

@@ -11,6 +11,7 @@
 #include "lab/scenario/chapter.h"
 #include "lab/scenario/lesson.h"
 #include "lab/scenario/link.h"
+#include "lab/scenario/release.h"
 #include "lab/timeline/timeline.h"
 
 namespace raftarium::classroom {
@@ -51,7 +52,7 @@ base::Result<OwnTask> lesson_around(const std::string& file, const base::Result<
       scenario->description.empty() ? "A scenario to explore." : as_markdown(scenario->description);
   std::string markdown =
       base::text("# ", title, "\n\n", about, "\n\n## ", title, "\n\n", about, "\n\n```json\n",
-                 lab::to_json(*scenario, false), "\n```\n\n```raftarium\n",
+                 lab::to_json(lab::without_release(*scenario), false), "\n```\n\n```raftarium\n",
                  R"({"button": "Explore", "show": ["story", "logs", "timeline"]})", "\n```\n");
   if (const auto lesson = lab::parse_lesson(file, markdown); !lesson) return lesson.error();
   // The ending keeps it apart from a built-in lesson of the same name.

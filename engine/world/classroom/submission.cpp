@@ -11,6 +11,7 @@
 #include "json/field_reader.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/nested.h"
+#include "lab/scenario/release.h"
 #include "lab/scenario/scenario_json.h"
 
 namespace raftarium::classroom {
@@ -220,7 +221,12 @@ bool fails_at_first(const Exercise& own, const SubmittedWork& submitted) {
 std::string to_json(const Submission& submission) { return dumped(json_of(submission), 1) + "\n"; }
 
 base::Result<std::string> to_link(const Submission& submission) {
-  auto folded = lab::fold(dumped(json_of(submission)));
+  Submission linked = submission;
+  for (SubmittedWork& submitted : linked.exercises) {
+    auto& recording = submitted.work.recording;
+    if (recording) recording = lab::without_release(std::move(*recording));
+  }
+  auto folded = lab::fold(dumped(json_of(linked)));
   if (!folded) return folded.error();
   return std::string(kSubmissionMark) + *folded;
 }

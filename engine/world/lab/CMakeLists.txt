@@ -28,7 +28,7 @@ raftarium_module(
     timeline/pending_triggers.cpp timeline/play.cpp timeline/run.cpp timeline/timeline.cpp
     timeline/timeline_restore.cpp timeline/trace.cpp
     scenario/given_settings.cpp scenario/overriding_actions.cpp timeline/difference.cpp timeline/outcomes.cpp
-    timeline/leader_changes.cpp timeline/corrections.cpp
+    timeline/leader_changes.cpp scenario/release.cpp
     scenario/link_parts.cpp timeline/document_link.cpp timeline/outdated_texts.cpp
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
     scenario/settings.cpp scenario/settings_actions.cpp scenario/settings_table.cpp scenario/settings_text.cpp
@@ -57,8 +57,9 @@ raftarium_module(
     scenario/formula.h scenario/changeable_rules.h telling/rule_verdict.h scenario/scripted_cluster.h
     telling/search_coverage.h
     scenario/link_parts.h timeline/document_link.h
-    exports/export.h exports/export_svg.h exports/export_text.h timeline/corrections.h timeline/resumable.h
+    exports/export.h exports/export_svg.h exports/export_text.h scenario/release.h timeline/resumable.h
     code/source_index.h code/code_page.h
   DEPENDS json sim member raft kv base glossary code counterexamples md4c zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
+target_compile_definitions(raftarium_lab PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 target_compile_options(raftarium_lab PRIVATE ${RAFTARIUM_SMALL_FLAGS} PUBLIC ${RAFTARIUM_COROUTINE_FLAGS})

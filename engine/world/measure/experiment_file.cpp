@@ -12,6 +12,7 @@
 #include "json/field_reader.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/nested.h"
+#include "lab/scenario/release.h"
 #include "measure/experiment.h"
 
 namespace raftarium::measure {
@@ -215,7 +216,9 @@ std::string to_json(const Experiment& experiment, bool pretty) {
 }
 
 base::Result<std::string> to_link(const Experiment& experiment) {
-  const auto folded = lab::fold(to_json(experiment, false));
+  Experiment linked = experiment;
+  linked.scenario = lab::without_release(std::move(linked.scenario));
+  const auto folded = lab::fold(to_json(linked, false));
   if (!folded) return folded.error();
   return std::string(kLinkMarker) + *folded;
 }

@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "classroom/exercise.h"
+#include "classroom/submission.h"
+#include "lab/scenario/release.h"
 #include "support/seeds.h"
 #include "support/test.h"
 
@@ -301,23 +303,34 @@ TEST_CASE("A limit for single links allows the same as the solution's actions on
   }
 }
 
-TEST_CASE("A recording that differs is refused, with the corrections that concern its run") {
-  const auto refusal = [](const Exercise& own) {
+TEST_CASE("A recording that differs is refused, and only another release may excuse it") {
+  for (const Exercise& own : {small(), exercise_for(*find_exercise("play_leader"), "ada")}) {
     Work work = perform(own, own.samples.front()).value();
     REQUIRE(judge(own, work).solved);
-    ++work.recording.value().recording.value().digest;
-    const Judgement judgement = judge(own, work);
-    EXPECT_FALSE(judgement.solved);
-    return judgement.refused;
+    lab::Recording& recording = work.recording.value().recording.value();
+    EXPECT(recording.release == lab::this_release());
+    ++recording.digest;
+    for (const std::string release : {lab::this_release(), "0.1.2", ""}) {
+      CAPTURE(release);
+      recording.release = release;
+      const Judgement judgement = judge(own, work);
+      EXPECT_FALSE(judgement.solved);
+      EXPECT(judgement.refused.starts_with("the replay does not match the recording"));
+      EXPECT(judgement.refused.find(release) != std::string::npos);
+      EXPECT(judgement.refused.ends_with("see CHANGELOG.md.") == (release != lab::this_release()));
+    }
+  }
+}
+
+TEST_CASE("A submission's file names the release of each recording, and its link does not") {
+  const Exercise own = small();
+  const Submission submission{"ada", {{own.name, own.revision, perform(own, own.samples.front()).value()}}};
+  const auto release_in = [](const std::string& text) {
+    const Work work = read_submission("ada", text).value().exercises.at(0).work;
+    return work.recording.value().recording.value().release;
   };
-  EXPECT(refusal(small()) == kReplayDiffers);
-  EXPECT(refusal(exercise_for(*find_exercise("play_leader"), "ada")) == kReplayDiffers);
-  const std::string replaces = with(kSmall, R"("duration_ms": 2000,)", R"("duration_ms": 2000, "actions": [
-    {"at_ms": 1, "do": "crash", "node": "S3"}, {"at_ms": 2, "do": "wipe", "node": "S3", "joins": true}],)");
-  const std::string refused = refusal(read_exercise("lead.json", replaces).value());
-  EXPECT(refused.starts_with(kReplayDiffers +
-                             std::string(". The engine has been corrected since release 5.")));
-  EXPECT(refused.find("wiped before its removal") != std::string::npos);
+  EXPECT(release_in(to_json(submission)) == lab::this_release());
+  EXPECT(release_in(to_link(submission).value()).empty());
 }
 
 TEST_CASE("More actions than needed solve it, too, with a message") {

@@ -4,6 +4,9 @@
 #include <algorithm>
 
 #include "base/encoding.h"
+#include "lab/scenario/link.h"
+#include "lab/scenario/release.h"
+#include "lab/timeline/document_link.h"
 #include "screen.h"
 #include "support/seeds.h"
 #include "support/test.h"
@@ -182,34 +185,48 @@ TEST_SUITE("the world through the interface") {
            0);
   }
 
-  TEST_CASE("a recording or a session that differs names the corrections that concern its run") {
+  TEST_CASE("a recording or a session that differs names the release that made it") {
+    const std::string own = lab::this_release();
     for (const char* format : {"session", "branches"}) {
-      for (const bool removes : {false, true}) {
-        CAPTURE(format);
-        CAPTURE(removes);
-        Saved saved;
-        Cluster cluster(saving(saved));
-        cluster.app().act({.kind = removes ? sim::Command::Kind::RemoveServer : sim::Command::Kind::Crash,
-                           .node = raft::NodeId(2)});
+      CAPTURE(format);
+      Saved saved;
+      Cluster cluster(saving(saved));
+      cluster.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(2)});
+      cluster.draw(2);
+      cluster.app().steer(cmd::Export{format});
+      cluster.draw(2);
+      const auto notice_after_replacing = [&](const std::string& from, const std::string& to) {
+        const std::size_t at = saved.text.find(from);
+        REQUIRE(at != std::string::npos);
+        saved.text.replace(at, from.size(), to);
+        REQUIRE(cluster.app().open_text(saved.name, saved.text).ok());
         cluster.draw(2);
-        cluster.app().steer(cmd::Export{format});
-        cluster.draw(2);
-        const auto notice_after_opening = [&] {
-          REQUIRE(cluster.app().open_text(saved.name, saved.text).ok());
-          cluster.draw(2);
-          return cluster.app().notice();
-        };
-        EXPECT(notice_after_opening().find("corrected") == std::string::npos);
-        const std::size_t digest = saved.text.find(base::hex(cluster.frame().digest));
-        REQUIRE(digest != std::string::npos);
-        saved.text.replace(digest, 16, "0123456789abcdef");
-        const std::string notice = notice_after_opening();
-        EXPECT(notice.find(" differ") != std::string::npos);
-        for (const char* words :
-             {". The engine has been corrected since release 5.", "joint configuration"})
-          EXPECT_MESSAGE((notice.find(words) != std::string::npos) == removes, notice);
-      }
+        return cluster.app().notice();
+      };
+      const std::string digest = base::hex(cluster.frame().digest);
+      EXPECT(notice_after_replacing(own, "0.1.2").find("release") == std::string::npos);
+      std::string notice = notice_after_replacing(digest, "0123456789abcdef");
+      EXPECT_MESSAGE(
+          notice.find(". It was recorded by release 0.1.2, and this is " + own) != std::string::npos,
+          notice);
+      EXPECT_MESSAGE(notice.ends_with("see CHANGELOG.md."), notice);
+      notice = notice_after_replacing("0.1.2", own);
+      EXPECT_MESSAGE(notice.ends_with("so no correction of the engine explains the difference."), notice);
     }
+  }
+
+  TEST_CASE("links leave out the release, even of a recording that was opened from a file") {
+    Saved saved;
+    Cluster cluster(saving(saved));
+    cluster.app().steer(cmd::Export{"session"});
+    cluster.draw(2);
+    REQUIRE(cluster.app().open_text(saved.name, saved.text).ok());
+    cluster.draw(2);
+    const lab::KeptSession session = cluster.app().session();
+    REQUIRE(session.scenario.recording.value().release == lab::this_release());
+    const std::string document = lab::document_in_link(lab::with_document("", session).value());
+    for (const std::string& link : {lab::to_link(session.scenario).value(), document})
+      EXPECT(lab::unfold_first(link).value().find("release") == std::string::npos);
   }
 
   TEST_CASE("branches are compared and deleted") {

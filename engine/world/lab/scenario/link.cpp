@@ -13,6 +13,7 @@
 #include "base/strings.h"
 #include "json/given_text.h"
 #include "json/json_reader.h"
+#include "lab/scenario/release.h"
 
 namespace raftarium::lab {
 
@@ -124,7 +125,9 @@ std::string in_one_piece(std::string_view text) {
 
 }  // namespace
 
-base::Result<std::string> to_link(const Scenario& scenario) { return fold(to_json(scenario, false)); }
+base::Result<std::string> to_link(const Scenario& scenario) {
+  return fold(to_json(without_release(scenario), false));
+}
 
 base::Result<std::string> fold(std::string json) {
   if (json.size() > kMaxLinkJsonBytes) {

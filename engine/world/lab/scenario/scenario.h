@@ -70,6 +70,7 @@ struct Recording {
   std::uint64_t digest = 0;             // of the world at that time
   std::optional<std::uint64_t> events;  // how many happened until then, if known
   std::vector<std::string> trail;       // every event in words, up to kMaxTrail; may be empty
+  std::string release{};                // that made it (release.h); empty if unknown
 };
 inline constexpr std::size_t kMaxTrail = 20'000;
 inline constexpr std::size_t kMaxTrailBytes =

@@ -5,6 +5,7 @@
 #include "base/encoding.h"
 #include "json/field_reader.h"
 #include "lab/scenario/nested.h"
+#include "lab/scenario/release.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/scenario.h"
 #include "lab/scenario/scenario_parts.h"
@@ -348,7 +349,7 @@ void read_recording(json::FieldReader& reader, const json::Json& root, Scenario&
   const auto found = root.find("recording");
   if (found == root.end()) return;
   const std::string path = "recording";
-  if (!reader.is_object(*found, path, with_times({"digest", "events", "trail"}, {"at"}))) return;
+  if (!reader.is_object(*found, path, with_times({"digest", "events", "release", "trail"}, {"at"}))) return;
   Recording recording;
   recording.at_us = reader.time(*found, path, "at", kMaxDurationUs).value_or(scenario.duration_us);
   if (recording.at_us > scenario.duration_us) {
@@ -364,6 +365,7 @@ void read_recording(json::FieldReader& reader, const json::Json& root, Scenario&
   if (const auto events = reader.integer(*found, path, "events", 0, 1'000'000'000'000)) {
     recording.events = static_cast<std::uint64_t>(*events);
   }
+  recording.release = reader.text(*found, path, "release", kMaxRelease, false);
   if (const json::Json* trail = reader.array(*found, path, "trail", kMaxTrail)) {
     for (std::size_t i = 0; i < trail->size(); ++i) {
       const json::Json& line = (*trail)[i];

@@ -314,6 +314,7 @@ OrderedJson scenario_json(const Scenario& scenario) {
       put_time(recording, "at", scenario.recording->at_us, cluster);
     recording["digest"] = base::hex(scenario.recording->digest);
     if (scenario.recording->events) recording["events"] = *scenario.recording->events;
+    if (!scenario.recording->release.empty()) recording["release"] = scenario.recording->release;
     if (!scenario.recording->trail.empty()) recording["trail"] = scenario.recording->trail;
     json["recording"] = std::move(recording);
   }

@@ -1,10 +1,12 @@
 #include "lab/timeline/document_link.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/duration.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/link_parts.h"
+#include "lab/scenario/release.h"
 
 namespace raftarium::lab {
 namespace {
@@ -27,6 +29,8 @@ base::Result<std::string> with_document(const std::string& link, KeptSession ses
   if (base::Status short_enough = check_length(session.branches); !short_enough)
     return short_enough.error();
   session.playing = false;
+  session.release.clear();
+  session.scenario = without_release(std::move(session.scenario));
   const auto folded = fold(to_json(session));
   if (!folded) return folded.error();
   return link + (link.find('#') == std::string::npos ? "#d=" : "&d=") + *folded;

@@ -7,6 +7,7 @@
 #include "json/field_reader.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/nested.h"
+#include "lab/scenario/release.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/scenario_json.h"
 
@@ -164,7 +165,7 @@ std::string to_json(const KeptSession& session) {
   if (!session.table.empty()) root["table"] = session.table;
   if (!session.view.empty()) root["view"] = session.view;
   if (session.activity) root["activity"] = activity_json(*session.activity);
-  if (session.first_play) root["first_play"] = *session.first_play;
+  if (!session.release.empty()) root["release"] = session.release;
   return json::dumped(root);
 }
 
@@ -177,10 +178,11 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
     return text->error("", "expected \"session\": 1, the version of the format");
   if (const auto version = root.find("session"); version->is_number_integer() && *version > kKeptVersion)
     return text->error("session", "it was saved by a newer Raftarium: its version is " + version->dump());
+  // Stored sessions may have "first_play", which has no effect.
   if (!fields.is_object(
-          root, "", {"session", "name",    "built_in", "playing", "scenario", "branches", "at",
-                     "time_ms", "time_us", "event",    "digest",  "lesson",   "exercise", "brings",
-                     "a",       "b",       "question", "table",   "view",     "activity", "first_play"}))
+          root, "", {"session",  "name",  "built_in", "playing",  "scenario", "branches",  "at", "time_ms",
+                     "time_us",  "event", "digest",   "lesson",   "exercise", "brings",    "a",  "b",
+                     "question", "table", "view",     "activity", "release",  "first_play"}))
     return fields.error();
   KeptSession session;
   fields.integer(root, "", "session", 1, kKeptVersion);
@@ -216,7 +218,7 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
   session.table = fields.text(root, "", "table", json::kMaxJsonBytes, false);
   session.view = fields.text(root, "", "view", kMaxName, false);
   read_activity(fields, root, session);
-  session.first_play = fields.integer(root, "", "first_play", 0, 255);
+  session.release = fields.text(root, "", "release", kMaxRelease, false);
   if (fields.complaints() > 0) return fields.error();
   return session;
 }

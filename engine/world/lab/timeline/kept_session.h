@@ -76,8 +76,7 @@ struct KeptSession {
   std::string table{};     // the link of a table of logs
   std::string view{};      // "measure"
   std::optional<KeptActivity> activity{};
-  // While the card of the first play is open: a bit for each suggestion that was tried.
-  std::optional<std::int64_t> first_play{};
+  std::string release{};  // that computed the digest of `branches`; empty if unknown
 };
 
 std::string to_json(const KeptSession& session);

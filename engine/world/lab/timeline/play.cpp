@@ -218,7 +218,6 @@ Played play_to_the_end(Run run, const Scenario& scenario, const OnDisks* on_disk
     if (!resumed) watches.emplace_back(e);
   }
   RecordingComparison comparison(scenario.recording);
-  CorrectionWatch corrections;
   DiskWatch disks(scenario, on_disks != nullptr);
   MomentTeller moments;
   const auto look = [&] {
@@ -240,7 +239,6 @@ Played play_to_the_end(Run run, const Scenario& scenario, const OnDisks* on_disk
       if (world.events().empty()) continue;
       look();
       comparison.look(world);
-      if (scenario.recording && !recorded) corrections.look(world);
       disks.look(world);
       if (tell) run.tell_step(moments, tell);
     }
@@ -283,7 +281,7 @@ Played play_to_the_end(Run run, const Scenario& scenario, const OnDisks* on_disk
           {recorded->expectation, "this cluster continues from the end of another run"});
   } else {
     if (recorded) played.verdicts.push_back(*recorded);
-    if (recorded && !recorded->met) played.corrections = corrections.found();
+    played.differs_from_recording = recorded && !recorded->met;
     played.violations = sim::all_violations(world);
     cross_check(world, violations_expected, played);
   }

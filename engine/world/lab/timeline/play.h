@@ -11,7 +11,6 @@
 #include "lab/telling/narration.h"
 #include "lab/timeline/action_tracker.h"
 #include "lab/timeline/causes.h"
-#include "lab/timeline/corrections.h"
 #include "lab/timeline/moments.h"
 #include "sim/known_bugs.h"
 
@@ -58,7 +57,7 @@ struct Played {
   std::vector<MomentOutcome> moments{};        // in the order of the scenario
   std::uint64_t unlisted_violations = 0;       // see sim::Violations::unlisted()
   std::vector<sim::KnownBugHit> known_bugs{};  // bugs of an earlier version's engine that the run has hit
-  Corrections corrections{};  // that may explain why the digest differs from the recorded one
+  bool differs_from_recording = false;
   // Actions that took place at their time, but without the event that they should follow.
   std::vector<ActionOutcome> displaced{};
 };

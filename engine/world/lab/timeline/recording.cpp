@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "lab/scenario/release.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/run.h"
 #include "lab/timeline/timeline.h"
@@ -25,7 +26,7 @@ Scenario Timeline::recording(bool trail) const {
     out.actions.push_back({item.command, item.time_us, std::nullopt, item.step});
   }
   warn_of_changes(out, past);
-  Recording recording{world().now_us(), world().digest(), world().moments(), {}};
+  Recording recording{world().now_us(), world().digest(), world().moments(), {}, this_release()};
   if (trail) {
     Run again(std::make_shared<const Scenario>(scenario()));
     constexpr std::size_t kAround = 10;  // for a line's quotes, comma and indentation
