@@ -111,14 +111,14 @@ def test_a_link_to_the_launcher_works(place):
 
 
 def test_the_version_stands_in_one_place(place):
-    """A release needs only a new number in CMakeLists.txt, and its row in the manual's list of releases."""
+    """A release needs only a new number in CMakeLists.txt, and its section in the changelog."""
     version = place.call("--version").stdout.split()[1]
     sources = [path.name for path in ROOT.iterdir() if path.is_file() and path.name != "compile_commands.json"]
     found = subprocess.run(["grep", "-rlIE", rf"(^|[^0-9.]){re.escape(version)}([^0-9.]|\.[^0-9]|$)", *sources,
                             ".ci", ".github", "assets", "engine", "viz", "web", "--exclude-dir=node_modules"],
                            cwd=ROOT, capture_output=True, text=True)
-    assert [path for path in found.stdout.split() if not path.startswith("assets/logs/")] == [
-        "CMakeLists.txt", "assets/docs/compatibility.md"], found
+    assert {path for path in found.stdout.split() if not path.startswith("assets/logs/")} == {
+        "CMakeLists.txt", "CHANGELOG.md"}, found
     lists = place.repository / "CMakeLists.txt"
     lists.write_text(lists.read_text().replace(f"VERSION {version}", "VERSION 12.34.5"))
     assert place.call("--version").stdout == "raftarium 12.34.5\n"
