@@ -193,6 +193,14 @@ def test_read_only_files_and_folders_are_respected(cli, folder):
         assert contents(folder / name) == {"a": OLD}
 
 
+def test_option_with_a_unit_in_its_name_leads_to_the_one_that_takes_a_time(refused):
+    for line, option in (("fuzz --minutes 5", "--time-limit"), ("bugs --seconds 5", "--time-limit"),
+                         ("fuzz --shorten-seconds 0", "--shrink-time"), ("fuzz --from-ms 5", "--from"),
+                         ("export s.json --until-ms 5", "--until"), ("check --election-ms 99", "--election-timeout"),
+                         ("check --answer-seconds 5", "--answer-timeout"), ("check --run-seconds 5", "--run-timeout")):
+        refused(line, f'did you mean "{option}"?')
+
+
 def test_no_option_is_ignored(refused):
     roster = "grade ada.json --roster canvas.csv"
     for line, option in (

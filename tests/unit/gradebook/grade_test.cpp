@@ -221,7 +221,8 @@ TEST_CASE("Files that are not hand-ins are reported, and the others are graded")
 }
 
 TEST_CASE("Links are found in the text of a mail") {
-  const Submission one{kAda, {solved("stale_read", kAda)}};
+  Submission one{kAda, {solved("stale_read", kAda)}};
+  one.exercises[0].work.recording.value().recording.value().release.clear();  // links leave it out
   const Submission other{kAda, {solved("longest_log", kAda)}};
   const auto address = [](const Submission& submission) {
     return "https://example.org/" + to_link(submission).value();
@@ -297,6 +298,13 @@ TEST_CASE("A repeated hand-in counts once, and an extended one replaces the earl
     EXPECT(book.grades[0].seconds == 100);
   }
   EXPECT(graded({early, early}).grades[0].attempts == 3);
+}
+
+TEST_CASE("The same work counts once as a file and as a link, though only the file names its release") {
+  const Submission work{kAda, {solved("stale_read", kAda)}};
+  const GradeBook book =
+      grade({{"ada.json", to_json(work)}, {"ada.txt", to_link(work).value()}}, {}, nullptr);
+  EXPECT(book.grades.at(0).attempts == work.exercises[0].attempts);
 }
 
 TEST_CASE("Rosters of common school systems can be read, and are returned with the grades") {
