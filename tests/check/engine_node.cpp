@@ -104,7 +104,7 @@ class EngineNode : public raft::Observer {
     config.max_size_per_msg = config.seed % 3 == 0 ? 1000 : 0;
     config.max_committed_size_per_ready = raft::kNoLimit;
     config.max_inflight_msgs = config.seed % 2 == 0 ? 1 : 16;
-    config.disable_proposal_forwarding = config.answer_older_leaders = config.patient_probes = true;
+    config.disable_proposal_forwarding = true;
     config.bugs = bugs_;
     next_tick_ms_ = *init["now_ms"].number() + kTickMs;
     send("c0", "init_ok", ",\"in_reply_to\":1,\"tick\":true");

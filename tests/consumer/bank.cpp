@@ -2,15 +2,14 @@
 //
 //   bank CLUSTER DIR ID ADDRESS FOUNDER... [--new]
 //
-// CLUSTER is a number. Choose another one for each cluster, also when you start over, or a forgotten member of the old
-// cluster can take over the new one. The member listens at ADDRESS, which may be 0.0.0.0:PORT. The founders are the
-// addresses at which the others reach members 1, 2, 3 and so on. Every member gets the same list, even one that joins
-// later. Give --new at a member's first start, and never again. Commands are lines on the standard input:
+// CLUSTER is a number. Choose another one for each cluster. The member listens at ADDRESS, which may be 0.0.0.0:PORT.
+// The founders are the addresses at which the others reach members 1, 2, 3 and so on. Every member gets the same list,
+// even one that joins later. Give --new at a member's first start. Commands are lines on the standard input:
 //
 //   deposit ACCOUNT AMOUNT    balance ACCOUNT    learner ID ADDRESS    voter ID ADDRESS    remove ID    status
 //
-// Members trust whoever connects to them, so keep their ports private. Never restore a member's folder, and never use
-// an id twice. For a real network, add deadlines: a connection to a vanished machine takes TCP minutes to give up.
+// Members trust whoever connects to them, so keep their ports private. For a real network, add deadlines: a connection
+// to a vanished machine takes TCP minutes to give up.
 
 #include <charconv>
 #include <chrono>
@@ -196,16 +195,12 @@ class Server {
     Member::Output output;
     member_.pump(output);
     if (member_.failure()) fail(member_.failure()->message);
-    // Another pump() could save a snapshot without that entry. Ending now leaves the entry in the log.
-    for (const member::NotUnderstood& entry : output.not_understood)
-      fail("skipped an entry, so upgrade this member: " + entry.why);
     for (const std::string& why : output.refused_snapshots) std::cerr << why << '\n';
     for (const raft::Address& address : member_.addresses()) peer(address.node).configured = address.text;
     for (const raft::Message& message : output.messages) send(message);
     for (const auto& write : output.finished)
       print(write.end, write.outcome ? "ok" : "insufficient funds", write.why);
-    for (const auto& read : output.answers)
-      print(read.end, std::to_string(read.result), describe(read.refusal));
+    for (const auto& read : output.answers) print(read.end, std::to_string(read.result), read.why);
     pending_ -= output.finished.size() + output.answers.size();
     if (has_input_ended_ && pending_ == 0) context_.stop();
     if (!member_.wants_sync()) return;
@@ -256,13 +251,12 @@ class Server {
     to.is_sending = false;
   }
 
-  // A connection begins with the cluster's number, which messages do not carry, and with the sender's address.
+  // A connection begins with the sender's address.
   asio::awaitable<void> connect(raft::NodeId id, std::string address) {
     tcp::socket& socket = peer(id).socket;
     co_await socket.async_connect(endpoint_of(address), use_awaitable);
     socket.set_option(tcp::no_delay(true));
     base::ByteWriter greeting;
-    greeting.text(std::to_string(member_.identity().cluster));
     const std::string& configured = peer(member_.id()).configured;
     const bool is_wildcard =
         endpoint_of(address_).address().is_unspecified();  // nobody can reply to 0.0.0.0
@@ -289,19 +283,15 @@ class Server {
 
   // Returning closes the connection.
   asio::awaitable<void> receive(tcp::socket socket) {
-    const auto cluster = co_await read_frame(socket);
     const auto sender = co_await read_frame(socket);
-    if (!cluster || !sender) co_return;
-    if (*cluster != std::to_string(member_.identity().cluster))
-      co_return warn_once("ignoring " + *sender + ", which belongs to cluster " + *cluster);
+    if (!sender) co_return;
     while (const auto frame = co_await read_frame(socket)) {
       const auto message = raft::decode_message(base::Bytes(*frame));
       if (!message) co_return warn_once("ignoring " + *sender + ": " + message.error().message);
-      if (message->to != member_.id())
-        co_return warn_once(
-            base::text("ignoring ", *sender, ", which expects member ", message->to, " here"));
+      const raft::Refusal refusal = member_.step(*message);
+      if (refusal == raft::Refusal::OtherCluster || refusal == raft::Refusal::OtherMember)
+        co_return warn_once("ignoring a message from " + *sender + ", because " + describe(refusal));
       peer(message->from).announced = *sender;
-      member_.step(*message);
       work();
     }
   }
@@ -421,11 +411,6 @@ int main(int argc, char** argv) try {
   // Listen first, so that a port in use leaves no log with these addresses behind.
   tcp::acceptor acceptor(context, endpoint_of(address));
   const auto disk = checked(raftarium::storage::PosixDisk::open_directory(folder));
-  // A --new that stayed in a start script would let the member vote again after it has lost its disk.
-  if (is_new == checked(raftarium::storage::DurableStorage::exists(*disk))) {
-    fail(folder + (is_new ? " has a log already, so leave out --new"
-                          : " has no log. Give --new, but only if this id has never run"));
-  }
   Member member = checked(Member::start(config, *disk, options));
   for (const auto& [id, stored] : member.addresses()) {
     if (id.value() <= founders.size() && stored != founders[id.value() - 1])

@@ -97,8 +97,8 @@ def port_mapping(outer, inner, unreachable):
     """Forwards connections. Every port of this machine is reachable, so it also changes the sender's announced one."""
     def forward(source):
         with contextlib.suppress(OSError), source, socket.create_connection(("127.0.0.1", inner)) as target:
-            cluster, _ = read_frame(source), read_frame(source)
-            target.sendall(b"".join(len(text).to_bytes(4, "little") + text.encode() for text in (cluster, unreachable)))
+            read_frame(source)
+            target.sendall(len(unreachable).to_bytes(4, "little") + unreachable.encode())
             while data := source.recv(65536):
                 target.sendall(data)
 
@@ -208,15 +208,19 @@ def test_an_exception_in_apply_ends_each_member_and_loses_nothing(unstarted, cha
 def test_an_outdated_member_stops_at_a_new_command_and_continues_after_its_upgrade(unstarted, changed):
     bank = unstarted
     bank.start(1, 2, new=True, program=changed)
-    bank.deposit_until(1)
-    leader = bank.leader()
-    assert bank.ask(leader, "deposit ann 1000") == "ok"
     bank.start(3, new=True)
+    bank.deposit_until(1)
+    assert bank.all_have(1)
+    bank.kill(3)
+    leader = bank.leader()
+    bank.deposit_until(1)
+    assert bank.ask(leader, "deposit ann 1000") == "ok"
+    bank.start(3)
     assert bank.exit_status(3) == 1 and "upgrade this member" in bank.errors(3)
     bank.start(3, program=changed)
     assert bank.all_have(1001)
-    assert bank.ask(leader, "deposit ann 13") == ""
-    assert bank.exit_status(leader) == 1 and re.search("skipped an entry.*unlucky", bank.errors(leader))
+    assert re.fullmatch("no effect: decode.*unlucky", bank.ask(leader, "deposit ann 13"))
+    assert bank.all_have(1001)
 
 
 def test_a_port_in_use_leaves_no_log_and_a_changed_list_of_founders_is_reported(unstarted):
@@ -272,19 +276,31 @@ def test_a_member_that_listens_on_all_addresses_announces_its_configured_one(uns
         peer.settimeout(20)
         unstarted.start(1, new=True, host="0.0.0.0")
         with peer.accept()[0] as connection:
-            assert [read_frame(connection), read_frame(connection)] == ["1001", unstarted.address(1)]
+            assert read_frame(connection) == unstarted.address(1)
 
 
-def test_a_new_cluster_ignores_a_forgotten_member(unstarted):
+@pytest.mark.parametrize("number", [1001, 1002])
+def test_a_new_cluster_ignores_a_forgotten_member(unstarted, number):
     bank = unstarted
     bank.start(1, 2, new=True, founders=(1, 2))
     bank.deposit_until(5)
     bank.kill(1)
     shutil.rmtree(bank.folder / "1")
-    bank.number += 1
+    bank.number = number
     bank.start(1, new=True, founders=(1,))
-    assert eventually(lambda: f"ignoring {bank.address(2)}, which belongs to cluster 1001" in bank.errors(1))
+    assert eventually(lambda: f"from {bank.address(2)}, because it is from a member of another" in bank.errors(1))
     assert eventually(lambda: bank.ask(1, "balance ann") == "0")
+
+
+def test_a_new_cluster_says_which_founder_it_waits_for(unstarted):
+    bank = unstarted
+    bank.start(1, 2, new=True)
+    assert eventually(lambda: "waits for member 3:" in bank.ask(1, "deposit ann 1"))
+    bank.start(3, new=True)
+    bank.deposit_until(1)
+    bank.kill(3)
+    bank.start(3, new=True)
+    assert bank.exit_status(3) == 1 and "expected an empty disk at its first start" in bank.errors(3)
 
 
 def test_a_member_closes_an_idle_connection_when_its_peer_does(unstarted):

@@ -1,4 +1,5 @@
-// counter DIR [--new]: one member with a state machine of its own. Adds 1 to 10 to its counter, and prints the sum.
+// counter CLUSTER DIR [--new]: one member with a state machine of its own. Adds 1 to 10 to its counter, and prints the
+// sum. CLUSTER is a number that no other cluster has. Give --new at the first start.
 
 #include <charconv>
 #include <cstdint>
@@ -57,15 +58,17 @@ int fail(const std::string& why) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  const bool is_new = argc == 3 && std::string_view(argv[2]) == "--new";
-  if (argc != 2 && !is_new) return fail("expected a directory, and --new for the first start");
-  auto disk = raftarium::storage::PosixDisk::open_directory(argv[1]);
+  const bool is_new = argc == 4 && std::string_view(argv[3]) == "--new";
+  if (argc != 3 && !is_new) return fail("usage: counter CLUSTER DIR [--new]");
+  const auto cluster = parse_number(argv[1]);
+  if (!cluster) return fail("CLUSTER: " + cluster.error().message);
+  auto disk = raftarium::storage::PosixDisk::open_directory(argv[2]);
   if (!disk) return fail(disk.error().message);
   const raft::Config config = raft::Config::recommended(raft::NodeId(1));
   member::Options options;
   options.first =
       std::make_shared<const raft::Snapshot>(raft::Snapshot{.conf_state = {.voters = {config.id}}});
-  options.cluster = 42;
+  options.cluster = *cluster;
   options.must_exist = !is_new;
   options.snapshot.entries = 4;
   auto started = member::BasicMember<Counter>::start(config, **disk, options);
@@ -89,7 +92,6 @@ int main(int argc, char** argv) {
   one.read(member::ReadMode::Linearizable, {});
   work();
   if (one.failure()) return fail(one.failure()->message);
-  if (!output.not_understood.empty()) return fail("skipped an entry: " + output.not_understood[0].why);
   if (output.answers.empty()) return fail("the read got no answer");
   std::cout << output.answers.front().result << "\n";
 }

@@ -33,6 +33,8 @@ int main(int argc, char** argv) {
   const raft::Config config = raft::Config::recommended(raft::NodeId(1));
   member::Options options;
   options.first = std::make_shared<const raft::Snapshot>(first);
+  options.cluster = 7;
+  options.must_exist = false;
   auto started = member::Member::start(config, **disk, options);
   if (!started) return fail(started.error().message);
 

@@ -75,6 +75,8 @@ void play() {
   const raft::NodeId second(2);
   member::Options options;
   options.first = std::make_shared<const raft::Snapshot>(raft::Snapshot{.conf_state = {.voters = {first}}});
+  options.must_exist = false;
+  options.needs_admission = false;  // so that the follower takes the messages below
   options.wal.segment_bytes = 1U << 16U;
   options.snapshot = {.entries = 1, .keep_entries = 0, .in_proportion = false, .beside = true};
   raftarium::storage::MemoryDisk disk;

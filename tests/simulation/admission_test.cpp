@@ -22,6 +22,7 @@ member::Member blank_member(raft::NodeId id, storage::Disk& disk) {
   first.conf_state.voters = {id};
   member::Options options;
   options.first = std::make_shared<const raft::Snapshot>(first);
+  options.must_exist = options.needs_admission = false;
   auto started = member::Member::start(raft::Config::recommended(id), disk, options);
   return std::move(*started);
 }
@@ -115,7 +116,7 @@ TEST_CASE("a log that has lost its end is still refused after forcing has failed
     REQUIRE(node);
     for (int tick = 0; tick < 5 * kElectionTicks; ++tick) {
       Node::Output output;
-      (*node)->tick(tick * kTickUs);
+      (*node)->tick();
       (*node)->pump(output);
     }
   };

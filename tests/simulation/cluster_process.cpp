@@ -44,7 +44,7 @@ Time ClusterProcess::tick_length() { return kTick + (run_.dice.one_in(8) ? 0 : l
 
 void ClusterProcess::tick() {
   connect();
-  if (node_->tick(now_us())) wake();
+  if (node_->tick()) wake();
   overseer_.check(*this, {});
 }
 
@@ -64,7 +64,7 @@ member::Ticket ClusterProcess::write(const kv::Command& command) {
 
 member::Ticket ClusterProcess::read(member::ReadMode mode, const kv::Range& range) {
   wake();
-  return node_->read(mode, range, now_us());
+  return node_->read(mode, range);
 }
 
 void ClusterProcess::call_anything() {

@@ -43,7 +43,6 @@ class ClusterProcess : public MemberLoop<member::StoreMachine> {
   Member& member() const override { return node_->member(); }
   const cluster::Node& node() const { return *node_; }
   const cluster::Node::Start& arguments() const { return start_; }
-  std::int64_t now_us() const { return run_.scheduler.now() * (cluster::kTickUs / kTick); }
 
  private:
   using ReplyTo = std::function<void(const std::optional<cluster::Introduction>&)>;

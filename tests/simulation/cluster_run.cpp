@@ -95,6 +95,7 @@ class ClusterRun : public Run {
       *number = dice.next();
       *number = *number << 32U | dice.next();
     }
+    start.now_us = [this] { return scheduler.now() * (cluster::kTickUs / kTick); };
     start.adjust = [this](member::Options& options) {
       options.tell_entries = true;
       options.wal.segment_bytes = 4096;
@@ -162,7 +163,7 @@ class ClusterRun : public Run {
 
   // While a leader would serve a lease read, no other member can be elected.
   void check_lease(const Host& holder) {
-    if (!holder.runs() || !process_of(holder).node().has_lease(process_of(holder).now_us())) return;
+    if (!holder.runs() || !process_of(holder).node().member().lease_holds()) return;
     const raft::RawNode& leader = holder.process->state().node();
     const auto could_vote = [&](raft::NodeId voter) {
       const Host& other = host(voter);

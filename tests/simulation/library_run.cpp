@@ -36,7 +36,7 @@ Design draw_design(std::uint64_t seed) {
   const raft::ConfState& first = options.first->conf_state;
   design.setup = {.hosts = first.voters.size() + first.learners.size() + dice.one_of({0U, 1U, 1U, 2U, 3U}),
                   .first = options.first,
-                  .fixes = options.effective_fixes(),
+                  .fixes = options.fixes,
                   .election_timeout = Time{config.election_ticks} * kTick,
                   .crashes = !is_legacy(design.settings),
                   .pauses = !has_leases(config),
@@ -46,7 +46,7 @@ Design draw_design(std::uint64_t seed) {
   return design;
 }
 
-// As in the guide, it ends when it hears of a command that it does not know.
+// It stops at a command that it does not know, but calls the member a few more times before it ends.
 class OldProcess : public MemberProcess<OldRegister> {
  public:
   using MemberProcess::MemberProcess;
@@ -114,14 +114,15 @@ class LibraryRun : public Run {
       machine.has_old_release = false;
       machine.outdated = host.process;
     }
-    // Without a vote file, only a new start gets a new life from this run.
-    const bool restarts = host.process != machine.outdated && options.wal.vote_file && dice.coin();
+    const bool restarts = host.process != machine.outdated && dice.coin();
     const Process* before = restarts ? host.process.get() : nullptr;
     config.id = host.id;
     config.bugs = options_.bugs;
-    options.must_exist = host.process != nullptr;
-    options.life = design_.has_members() && options.wal.vote_file ? 0 : ++lives_;
-    if (!config.incarnation.is_zero()) options.first_term = {};
+    // A first start that failed may have left a log.
+    storage::MemoryDisk disk = host.disk.without_faults();
+    options.must_exist = host.process != nullptr || storage::DurableStorage::exists(disk).value();
+    options.clock.now_us = nullptr;
+    if (options.clock.tick_us > 0) options.clock.now_us = [this] { return scheduler.now(); };
     if (Referee::is_traced()) {
       std::string changed =
           base::text("starts program ", static_cast<int>(design_.program), " with other values of");
@@ -138,7 +139,7 @@ class LibraryRun : public Run {
                                           static_cast<const OldProcess*>(before));
     if (design_.program == Program::OwnMachine)
       return make_member<Register>(host, machine.settings, before);
-    return std::make_shared<NodeProcess>(*this, host, config, options, machine.database);
+    return std::make_shared<NodeProcess>(*this, host, config, options, ++lives_, machine.database);
   }
 
   template <class M>
@@ -152,10 +153,12 @@ class LibraryRun : public Run {
     if (design_.upgrades && dice.one_in(8)) return stop_for_upgrade(host(any_host()));
     const raft::Config& config = design_.settings.config;
     if (is_legacy(design_.settings) || config.disable_conf_change_validation) return;
-    // Without these two, an id must not be used twice.
-    if (config.number_stays && config.join_caught_up && replace_machine(host(any_host()))) return;
+    if (may_reuse_ids() && replace_machine(host(any_host()))) return;
     change_membership();
   }
+
+  bool has(raft::Fix fix) const { return design_.settings.options.fixes.has(fix); }
+  bool may_reuse_ids() const { return has("number_stays") && has("join_caught_up"); }
 
   void stop_for_upgrade(const Host& host) {
     if (host.runs() && machines_.at(host.id.value() - 1).has_old_release) host.process->end(Ending::Killed);
@@ -176,7 +179,7 @@ class LibraryRun : public Run {
     stray.process = nullptr;
     base::Status status;
     process->call([&] { status = process->start(); });
-    if (status && process->must_exist() && process->state().storage().report().lost_saves > 0)
+    if (status && process->state().storage().report().lost_saves > 0)
       referee.fail(stray.id, "accepts a log that has lost its end");
     process->end(Ending::Killed);
   }
@@ -193,17 +196,7 @@ class LibraryRun : public Run {
     referee.replaced(old.id);
     Machine& machine = machines_.at(old.id.value() - 1) = new_machine();
     machine.settings.config.incarnation = asked.process->state().node().incarnation_for(old.id);
-    if (design_.has_members() && raft::contains(setup_.first->conf_state.voters, old.id) && dice.coin())
-      leave_out_former_self(machine.settings.options, old.id);
     return true;
-  }
-
-  static void leave_out_former_self(member::Options& options, raft::NodeId id) {
-    raft::Snapshot first = *options.first;
-    std::erase(first.conf_state.voters, id);
-    if (first.conf_state.voters.empty()) return;
-    options.first = std::make_shared<const raft::Snapshot>(std::move(first));
-    options.former_self = {raft::ConfChangeType::AddNode, id};
   }
 
   void finish() override {
@@ -211,12 +204,11 @@ class LibraryRun : public Run {
       if (design_.program == Program::Store) return force_alone<member::StoreMachine>();
       return force_alone<Register>();
     }
-    // The comments of these flags name the deadlocks that they prevent.
-    const raft::Config& config = design_.settings.config;
+    // The comments of these fixes name the deadlocks that they prevent.
     const bool has_changed = referee.configuration().index > setup_.first->index;
-    if (has_changed && !config.see_successors_through) return;
+    if (has_changed && !has("see_successors_through")) return;
     const bool has_learners = has_changed || !setup_.first->conf_state.learners.empty();
-    if (has_learners && !design_.settings.options.effective_fixes().has("answer_older_leaders")) return;
+    if (has_learners && !has("answer_older_leaders")) return;
     Run::finish();
   }
 
@@ -224,11 +216,11 @@ class LibraryRun : public Run {
   template <class M>
   void force_alone() {
     Host* survivor = any_running();
-    if (survivor == nullptr || survivor->process->waits_for_room()) return;
+    if (survivor == nullptr || survivor->process->waits_for_room() || !survivor->process->is_admitted())
+      return;
     const sim::MemberState before = survivor->process->state();
     const raft::Config& config = before.config();
-    const bool can_regrow = config.number_stays && config.join_caught_up;
-    const bool is_joining = config.join_caught_up && !before.node().conf_state().has(config.id);
+    const bool is_joining = has("join_caught_up") && !before.node().conf_state().has(config.id);
     raft::Index kept = survivor->process->applied();
     // Otherwise it keeps what its disk knows to be committed.
     if (config.dialect.has(raft::DialectOption::DurableCommit))
@@ -261,11 +253,11 @@ class LibraryRun : public Run {
       return referee.fail(survivor->id, base::text("drops entry ", kept, " when it is forced alone"));
     referee.forced_alone(survivor->id, after.node().last_index());
     check_progress();
-    if (!referee.has_failed() && can_regrow) add_new_machine(*survivor, host(any_host()));
+    if (!referee.has_failed() && may_reuse_ids()) add_new_machine(*survivor, host(any_host()));
   }
 
   void add_new_machine(Host& leader, Host& added) {
-    if (added.id == leader.id || !leader.runs() || !design_.settings.config.see_successors_through) return;
+    if (added.id == leader.id || !leader.runs() || !has("see_successors_through")) return;
     if (design_.settings.config.disable_conf_change_validation) return;
     empty_disk(added);
     Machine& machine = machines_.at(added.id.value() - 1) = new_machine();

@@ -37,7 +37,9 @@ std::size_t count_options(std::string_view prefix) {
 
 TEST_CASE("every public option has a row in options.cpp") {
   EXPECT(count_options("config.") == count_fields<raft::Config>());
-  EXPECT(count_options("options.") + 2 == count_fields<member::Options>());  // `wal` and `snapshot`
+  EXPECT(count_options("options.") + 3 ==
+         count_fields<member::Options>());  // `wal`, `snapshot` and `clock`
+  EXPECT(count_options("options.clock.") + 1 == count_fields<member::Options::Clock>());  // `now_us`
   EXPECT(count_options("options.wal.") == count_fields<storage::WalOptions>());
   EXPECT(count_options("options.snapshot.") == count_fields<member::SnapshotPolicy>());
 }

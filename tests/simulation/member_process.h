@@ -133,7 +133,6 @@ class MemberProcess : public MemberLoop<M> {
   MemberProcess(Run& run, Host& host, raft::Config config, member::Options options,
                 const MemberProcess* before)
       : MemberLoop<M>(run, host), config_(std::move(config)), options_(std::move(options)) {
-    must_exist_ = before != nullptr ? before->must_exist_ : options_.must_exist;
     if (before != nullptr) member_ = std::make_unique<Member>(before->member());
   }
 
@@ -184,15 +183,15 @@ class MemberProcess : public MemberLoop<M> {
         member_->make_snapshot(this->output_);
         break;
       default:
-        if (!has_leases(config_)) member_->campaign();
+        if (may_campaign(config_, member_->node())) member_->campaign();
     }
     this->wake();
   }
 
   bool survives_full_disk() const override {
-    return options_.wal.waits_for_room && (options_.must_exist || member_ != nullptr);
+    return options_.wal.waits_for_room && (this->host().process != nullptr || member_ != nullptr);
   }
-  bool must_exist() const override { return must_exist_; }
+  bool is_admitted() const override { return member_->is_admitted(); }
   bool removes_files() const override { return options_.snapshot.beside; }
   Member& member() const override { return *member_; }
 
@@ -200,7 +199,6 @@ class MemberProcess : public MemberLoop<M> {
   raft::Config config_;
   member::Options options_;
   std::unique_ptr<Member> member_;
-  bool must_exist_ = false;  // a restart keeps the options of the first start
 };
 
 }  // namespace raftarium::simulation

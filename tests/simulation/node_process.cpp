@@ -10,12 +10,12 @@
 namespace raftarium::simulation {
 
 NodeProcess::NodeProcess(Run& run, Host& host, raft::Config config, member::Options options,
-                         std::shared_ptr<AppliedState> database)
+                         std::uint32_t life, std::shared_ptr<AppliedState> database)
     : Process(run, host),
       config_(std::move(config)),
       options_(std::move(options)),
       applied_(database != nullptr ? std::move(database) : std::make_shared<AppliedState>()),
-      waiting_(options_.life, options_.request_timeout_ticks),
+      waiting_(life, options_.request_timeout_ticks),
       max_apply_lag_(run.dice.one_of({0U, 100U, 3000U})) {
   // A plain loop stops at a full disk, and has no thread for syncs.
   options_.wal.waits_for_room = options_.wal.syncs_beside = false;
@@ -195,7 +195,8 @@ void NodeProcess::deliver(const raft::Responses& responses) {
 void NodeProcess::make_snapshot() {
   const raft::Index index = applied_->index;
   const bool is_new = index > storage_->snapshot().snapshot->index && index <= node_->applied();
-  if (!is_new || raft::is_installing_snapshot(*node_)) return;
+  // tell_what_was_applied() needs the log as it was at the start.
+  if (!is_new || !has_told_applied_ || raft::is_installing_snapshot(*node_)) return;
   base::GatheredParts data;
   static_cast<void>(applied_->machine.save(data));
   const base::Status status = storage_->create_snapshot(
@@ -270,7 +271,7 @@ void NodeProcess::call_anything() {
       make_snapshot();
       break;
     default:
-      if (!has_leases(config_)) node_->campaign();
+      if (may_campaign(config_, *node_)) node_->campaign();
   }
   publish();
 }

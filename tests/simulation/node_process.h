@@ -25,7 +25,7 @@ struct AppliedState {
 class NodeProcess : public Process, private raft::Observer {
  public:
   // `database`: if not null, the state machine stores itself there after each entry, as in a database of its own.
-  NodeProcess(Run& run, Host& host, raft::Config config, member::Options options,
+  NodeProcess(Run& run, Host& host, raft::Config config, member::Options options, std::uint32_t life,
               std::shared_ptr<AppliedState> database);
 
   base::Status start() override;

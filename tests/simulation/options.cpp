@@ -1,6 +1,9 @@
 #include "simulation/options.h"
 
+#include <array>
 #include <memory>
+
+#include "simulation/scheduler.h"
 
 namespace raftarium::simulation {
 
@@ -31,24 +34,15 @@ std::shared_ptr<const raft::Snapshot> draw_first(Dice& dice) {
   return std::make_shared<const raft::Snapshot>(std::move(first));
 }
 
-// Members may begin with different parts of the same log.
-std::vector<raft::Entry> draw_first_entries(const member::Options& options, Dice& dice) {
-  std::vector<raft::Entry> entries;
-  for (std::uint32_t count = options.first_term.is_zero() ? 0 : dice.below(4); entries.size() < count;)
-    entries.push_back({options.first_term, options.first->index + 1 + entries.size()});
-  return entries;
-}
-
-// A member takes its flags from its fixes.
-raft::Fixes fixes_of_flags(const raft::Config& config) {
-  raft::Fixes fixes = raft::Fixes::all();
-  if (!config.see_successors_through) fixes = fixes.without("see_successors_through");
-  if (!config.answer_older_leaders) fixes = fixes.without("answer_older_leaders");
-  if (!config.number_stays) fixes = fixes.without("number_stays");
-  if (!config.patient_probes) fixes = fixes.without("patient_probes");
-  if (!config.number_setbacks) fixes = fixes.without("number_setbacks");
-  if (!config.join_caught_up) fixes = fixes.without("join_caught_up");
-  if (!config.merge_held_reads) fixes = fixes.without("merge_held_reads");
+// Each of the oldest fixes is sometimes left out alone. Seldom, all from one version on are.
+raft::Fixes draw_fixes(Dice& dice) {
+  raft::Fixes fixes = raft::Fixes::of_version(dice.one_in(16) ? 2 + static_cast<int>(dice.below(6)) : 99);
+  if (dice.one_in(5)) fixes = fixes.without("see_successors_through");
+  constexpr std::array<raft::Fix, 6> kOthers{"answer_older_leaders", "number_stays",   "patient_probes",
+                                             "number_setbacks",      "join_caught_up", "merge_held_reads"};
+  for (const raft::Fix fix : kOthers) {
+    if (dice.one_in(12)) fixes = fixes.without(fix);
+  }
   return fixes;
 }
 
@@ -78,8 +72,6 @@ const std::vector<Option>& all_options() {
       SET_BY_THE_RUN(config.incarnation),
       SET_BY_THE_RUN(config.bugs),
       SET_BY_THE_RUN(options.must_exist),
-      SET_BY_THE_RUN(options.life),
-      SET_BY_THE_RUN(options.former_self),
       SET_BY_THE_RUN(options.tell_entries),
 
       OPTION(PerCluster, config.election_ticks, dice.one_of({4, 6, 10})),
@@ -91,34 +83,16 @@ const std::vector<Option>& all_options() {
       OPTION(PerCluster, config.hook,
              config.dialect == raft::Dialect::paper() && dice.one_in(4) ? kHook : nullptr),
       OPTION(PerCluster, config.disable_conf_change_validation, dice.one_in(20)),
-      OPTION(PerCluster, config.see_successors_through, !dice.one_in(5)),
-      OPTION(PerCluster, config.answer_older_leaders, !dice.one_in(12)),
-      OPTION(PerCluster, config.number_stays, !dice.one_in(12)),
-      OPTION(PerCluster, config.patient_probes, !dice.one_in(12)),
-      OPTION(PerCluster, config.number_setbacks, !dice.one_in(12)),
-      OPTION(PerCluster, config.join_caught_up, !dice.one_in(12)),
-      OPTION(PerCluster, config.merge_held_reads, !dice.one_in(12)),
-      OPTION(PerCluster, options.fixes,
-             fixes_of_flags(config) &
-                 raft::Fixes::of_version(dice.one_in(40) ? 2 + static_cast<int>(dice.below(6)) : 99)),
-      OPTION(PerCluster, options.as_first_released, dice.one_in(150)),
-      OPTION(PerCluster, options.as_second_released, dice.one_in(150)),
-      OPTION(PerCluster, options.as_third_released, dice.one_in(150)),
-      OPTION(PerCluster, options.as_fourth_released, dice.one_in(150)),
-      // The core alone gets the same fixes: through its flags, or through the set.
-      OPTION(PerCluster, config.fixes,
-             is_legacy(settings) || dice.coin() ? options.effective_fixes() : raft::Fixes::all()),
-      OPTION(PerCluster, config.fixes_in_flags,
-             !is_legacy(settings) && dice.coin() ? config.fixes : raft::Fixes::all()),
+      OPTION(PerCluster, options.fixes, draw_fixes(dice)),
+      OPTION(PerCluster, config.fixes, options.fixes),  // for the core alone
       OPTION(PerCluster, config.wait_after_restart,
              config.check_quorum && !is_legacy(settings) && dice.coin()),
       OPTION(PerCluster, config.read_only,
              config.wait_after_restart && dice.coin() ? raft::ReadOnlyMode::LeaseBased
                                                       : raft::ReadOnlyMode::Safe),
       OPTION(PerCluster, options.first, draw_first(dice)),
-      OPTION(PerCluster, options.first_term, raft::Term(dice.one_in(8) ? 2 : 0)),
-      OPTION(PerCluster, options.cluster, dice.below(3)),
-      OPTION(PerCluster, options.wal.vote_file, !dice.one_in(6)),
+      OPTION(PerCluster, options.cluster, 1 + dice.below(3)),
+      OPTION(PerCluster, options.needs_admission, dice.coin()),
 
       OPTION(PerStart, config.seed, dice.next()),
       OPTION(PerStart, config.election_max_ticks,
@@ -133,8 +107,8 @@ const std::vector<Option>& all_options() {
       OPTION(PerStart, config.announce_commits, !dice.one_in(3)),
       OPTION(PerStart, config.disable_proposal_forwarding, dice.one_in(6)),
       OPTION(PerStart, config.step_down_on_removal, dice.coin()),
-      OPTION(PerStart, options.first_entries, draw_first_entries(options, dice)),
       OPTION(PerStart, options.request_timeout_ticks, size_of(dice, {0, 8, 50})),
+      OPTION(PerStart, options.clock.tick_us, dice.one_in(8) ? 0 : kTick),  // the run adds the clock itself
       OPTION(PerStart, options.propose_again, dice.coin()),
       OPTION(PerStart, options.wal.segment_bytes, size_of(dice, {1, 700, 2000, 16'000})),
       OPTION(PerStart, options.wal.syncs_beside, dice.coin()),
@@ -146,7 +120,6 @@ const std::vector<Option>& all_options() {
       OPTION(PerStart, options.snapshot.in_proportion, dice.coin()),
       OPTION(PerStart, options.snapshot.whole_to, size_of(dice, {0, 0, 1000})),
       OPTION(PerStart, options.snapshot.beside, dice.coin()),
-      OPTION(PerStart, options.snapshot.cache_from_bytes, size_of(dice, {0, 0, 1, 500})),
   };
   return kOptions;
 }
@@ -160,8 +133,6 @@ void draw_options(Drawn when, Settings& settings, Dice& dice) {
   }
 }
 
-bool is_legacy(const Settings& settings) {
-  return !settings.options.effective_fixes().has("sync_before_campaign");
-}
+bool is_legacy(const Settings& settings) { return !settings.options.fixes.has("sync_before_campaign"); }
 
 }  // namespace raftarium::simulation

@@ -42,6 +42,11 @@ inline bool has_leases(const raft::Config& config) {
   return config.wait_after_restart || config.read_only == raft::ReadOnlyMode::LeaseBased;
 }
 
+// The checks take the lease from the core, which knows nothing of what member::LeaseClock adds for a sole voter.
+inline bool may_campaign(const raft::Config& config, const raft::RawNode& node) {
+  return !has_leases(config) || node.conf_state().voters != std::vector{config.id};
+}
+
 enum class Ending : std::uint8_t { Killed, PowerFailure };
 
 class Process : public std::enable_shared_from_this<Process> {
@@ -65,7 +70,7 @@ class Process : public std::enable_shared_from_this<Process> {
   virtual sim::MemberState state() const = 0;
   virtual raft::Index applied() const = 0;
   virtual bool takes_snapshots() const { return true; }
-  virtual bool must_exist() const { return false; }  // see member::Options
+  virtual bool is_admitted() const { return true; }  // see member/admission.h
   virtual bool waits_for_room() const { return false; }
   // Whether a full disk must neither stop it nor keep it from starting. Needs no successful start().
   virtual bool survives_full_disk() const { return false; }

@@ -4,13 +4,26 @@
 #include <cstdlib>
 #include <iostream>
 
+#include "sim/world_config.h"
+
 namespace raftarium::simulation {
 
 using base::text;
 
+namespace {
+
+// The checks of the newest scenario version whose fixes the library has, apart from single ones that are left out.
+sim::Fixes checks_for(raft::Fixes fixes) {
+  return sim::Fixes::of_version(fixes.has("sync_before_campaign")    ? sim::kNewestVersion
+                                : fixes.has("repeat_reads_together") ? 5
+                                                                     : 4);
+}
+
+}  // namespace
+
 Referee::Referee(const std::vector<Host>& hosts, const Scheduler& scheduler, const raft::Snapshot& first,
                  raft::Fixes fixes)
-    : checkers(hosts.size(), {first.term, first.index}, fixes),
+    : checkers(hosts.size(), {first.term, first.index}, checks_for(fixes)),
       hosts_(hosts),
       scheduler_(scheduler),
       first_(first.index),
@@ -32,6 +45,7 @@ void Referee::trace(raft::NodeId node, const member::Output& output) const {
   }
   for (const member::Configured& configured : output.configurations)
     trace(node, text("applies entry ", configured.index, ": ", raft::describe(configured.configuration)));
+  if (!output.committed.empty()) trace(node, text("applies up to entry ", output.committed.back().index));
   for (const raft::Message& message : output.messages) trace(node, "sends " + raft::describe(message));
 }
 
@@ -85,13 +99,18 @@ void Referee::observe(const sim::MemberState& member, const member::Output& outp
   for (const member::Configured& configured : output.configurations) {
     if (configured.index > configuration_.index) configuration_ = configured;
   }
-  if (!output.not_understood.empty()) fail(member.id(), "skips an entry: " + output.not_understood[0].why);
+  if (!output.not_understood.empty())
+    fail(member.id(), "stops at an entry: " + output.not_understood[0].why);
   if (!is_checking_ || has_failed()) return;
   if (!output.events.empty()) check_candidate(member);
   for (const raft::Entry& entry : output.committed) {
     if (log_.emplace(entry.index, entry).second) committed_commands_.insert(entry.data.str());
   }
-  checkers.observe(member, output, scheduler_.now(), ++event_,
+  // The checks know only the messages of Raft.
+  member::Output of_raft = output;
+  std::erase_if(of_raft.messages,
+                [](const auto& message) { return message.type == raft::MessageType::MsgAdmission; });
+  checkers.observe(member, of_raft, scheduler_.now(), ++event_,
                    [this](raft::NodeId node) { return durable_log(node); });
 }
 
@@ -107,7 +126,7 @@ void Referee::check_candidate(const sim::MemberState& member) {
   if (!is_two_changes_behind(member.node())) return;
   raft::RawNode copy = member.node();
   copy.rebind(member.storage(), nullptr);
-  if (copy.campaign() == raft::Refusal::None && is_two_changes_behind(copy))
+  if (copy.time_out() == raft::Refusal::None && is_two_changes_behind(copy))
     fail(member.id(), "would campaign in a configuration that is two changes old");
 }
 

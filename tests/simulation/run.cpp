@@ -1,6 +1,7 @@
 #include "simulation/run.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "base/text.h"
 #include "raft/message.h"
@@ -16,6 +17,15 @@ std::vector<Host> new_hosts(std::size_t count) {
   std::vector<Host> hosts;
   for (std::size_t id = 1; id <= count; ++id) hosts.push_back({raft::NodeId(id)});
   return hosts;
+}
+
+// Until then, a new member may need the leader that admits it.
+bool has_caught_up_once(const Host& host) {
+  storage::MemoryDisk disk = host.disk.without_faults();
+  const auto file = member::AdmissionFile::load(disk).value().value_or(member::AdmissionFile());
+  const raft::Status status = host.process->state().node().status();
+  return file.is_admitted && std::tie(status.last_term, status.last_index) >=
+                                 std::tie(file.vote_floor.term, file.vote_floor.index);
 }
 
 }  // namespace
@@ -251,7 +261,7 @@ void Run::check_failover() {
   // A voter with an outdated configuration may need the lost leader, although the newest one does not.
   const auto needs_lost_leader = [this](const raft::ConfState& configuration, raft::Index index) {
     return !sim::is_quorum(configuration, [&](raft::NodeId voter) {
-      return host(voter).runs() &&
+      return host(voter).runs() && has_caught_up_once(host(voter)) &&
              host(voter).process->state().config().incarnation <= raft::epoch_at(index);
     });
   };

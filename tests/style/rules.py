@@ -369,7 +369,8 @@ NO_THROW = "engine/core/member/no_throw.h"  # ends the program if a user's state
 # check.cpp prints before it ends the program. The modules in _MAY_CATCH use libraries that throw.
 _MAY_PRINT = ("engine/tools/cli/", "engine/core/base/check.cpp", NO_THROW)
 # A program on real machines has clocks, threads and a log of its own. Searches are told when their time is over.
-_REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS, PLATFORM, OUTPUT + "temporary.cpp")
+_REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS, PLATFORM, OUTPUT + "temporary.cpp",
+         "engine/core/member/random_token.cpp")  # names a new disk; simulated members never call it
 _MAY_CATCH = ("engine/world/json/", "engine/world/lab/", "engine/world/classroom/", "engine/tools/gradebook/",
               "engine/tools/cli/", NO_THROW)
 # The JSON writer prints the screen's coordinates. It computes nothing with them.

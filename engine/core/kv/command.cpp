@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/codec.h"
+#include "base/hash.h"
 #include "base/text.h"
 
 namespace raftarium::kv {
@@ -294,6 +295,14 @@ base::Result<Command> decode(const base::Bytes& data) {
   if (!in.at_end()) return refuse("expected an end at " + std::to_string(in.offset()));
   if (auto status = check(command); !status) return refuse(status.error().message);
   return command;
+}
+
+std::uint64_t hash_of(const base::Bytes& data) {
+  constexpr std::size_t kSinceAt = 18;
+  base::Hasher hasher;
+  hasher.add(data.view().substr(0, kSinceAt));
+  hasher.add(data.view().substr(kSinceAt + sizeof(Command::since)));
+  return hasher.digest();
 }
 
 std::string describe(const Compare& compare) {

@@ -48,7 +48,7 @@ struct Command {
   // A client's session. The client sends one request at a time, with growing sequence numbers. Each is applied once,
   // even if it is committed several times.
   std::uint64_t client = 0;    // 0: no session; applied each time it is committed
-  std::uint64_t sequence = 0;  // the client's number for this request; grows
+  std::uint64_t sequence = 0;  // the client's number for this request; grows from 1
   std::string key{};
   std::string value{};
   std::string to{};
@@ -57,7 +57,8 @@ struct Command {
   std::vector<Operation> otherwise{};
   Revision revision = 0;
   // An index that the client knew to be applied when it first sent this command. It lets the store distinguish a new
-  // session from an expired one (kv/sessions.h). 0 if unknown.
+  // session from an expired one (kv/sessions.h). Keep it for every retry. If it is 0, a member proposes 1, with which
+  // no new session begins once one has expired.
   std::uint64_t since = 0;
   friend bool operator==(const Command&, const Command&) = default;
 };
@@ -78,6 +79,9 @@ bool is_too_large(const Command& command);
 base::Bytes encode(const Command& command);
 // Any bytes give either a command that check() accepts, or an error that says what was expected.
 base::Result<Command> decode(const base::Bytes& data);
+
+// Equal for all attempts at one request, whatever their `since`. REQUIRES: `data` is from encode().
+std::uint64_t hash_of(const base::Bytes& data);
 
 // "x=5", "delete x", "delete [a, c)", "delete a*", "if x=5 then y=1, delete z else y=2", "compact 7"
 std::string describe(const Command& command);

@@ -8,7 +8,7 @@
 //
 // After that, a repeated command of the expired session looks like a first one. Command::since lets the store detect
 // this. If `since` is before the last use of any expired session, the command may have been applied before, so it is
-// refused. A command with `since` 0 is always applied.
+// refused. A command with `since` 0 is always applied, so a member proposes none (member/session_guard.h).
 
 #include <cstddef>
 #include <cstdint>

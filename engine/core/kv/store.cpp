@@ -177,6 +177,21 @@ RangeResult Store::range(const Range& asked) const {
   return result;
 }
 
+bool Store::shows(const Command& command, const Outcome& outcome) const {
+  const auto shows_put = [&](const std::string& key, const std::string& value) {
+    const RangeResult then = range({.from = key, .to = key_end(key), .revision = outcome.revision});
+    return !then.found.empty() && then.found[0].mod_revision == outcome.revision &&
+           then.found[0].value == value;
+  };
+  if (outcome.refusal != Refusal::None || outcome.deleted > 0) return false;
+  if (command.kind == Command::Kind::Put) return outcome.succeeded && shows_put(command.key, command.value);
+  const std::vector<Operation>& branch = outcome.succeeded ? command.then : command.otherwise;
+  return command.kind == Command::Kind::Transaction && !branch.empty() &&
+         std::all_of(branch.begin(), branch.end(), [&](const Operation& operation) {
+           return operation.kind == Operation::Kind::Put && shows_put(operation.key, operation.value);
+         });
+}
+
 // At an older revision, a key has its current value, a former value, or none.
 RangeResult Store::range_at(const Range& asked) const {
   RangeResult result;

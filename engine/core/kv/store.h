@@ -62,6 +62,8 @@ class Store {
   // Keys in [from, to), sorted, at most `limit` (0: all). An empty `to` means up to the last key.
   std::vector<KeyValue> range(std::string_view from, std::string_view to, std::size_t limit = 0) const;
   RangeResult range(const Range& asked) const;
+  // Whether the history shows the effect of `command` at the revision of `outcome`. It shows only puts.
+  bool shows(const Command& command, const Outcome& outcome) const;
   Revision revision() const { return revision_; }
   // The oldest revision that can be read, or 0 if there was no compaction.
   Revision compacted() const { return compacted_; }

@@ -13,13 +13,13 @@
 //     member.pump(output)                  outputs what waited for the sync: votes, acknowledgements, applied entries
 //   }
 //
-// After a disk error the member does nothing more. failure() returns the error, and only crash() and restart() can
-// help, if the disk works again. To copy a member, copy its disk too, and rebind() the new member to the new disk.
-// machine.h does that.
+// After a disk error, or at a committed entry that it cannot decode, the member does nothing more. failure() returns
+// the error. To copy a member, copy its disk too, and rebind() the new member to the new disk.
 //
 // Every function that can reach the state machine is noexcept, because a step that is left halfway cannot be resumed.
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -28,7 +28,10 @@
 
 #include "base/limit.h"
 #include "base/result.h"
+#include "member/admission.h"
+#include "member/lease_clock.h"
 #include "member/requests.h"
+#include "member/session_guard.h"
 #include "member/state_machine.h"
 #include "raft/raft.h"
 #include "storage/disk.h"
@@ -57,10 +60,8 @@ struct Configured {
   raft::ConfState configuration;
 };
 
-// A committed entry that this release cannot decode, for example from a newer release. It is skipped and changes
-// nothing. A snapshot would make that permanent, so the member adopts none of its own until the program has heard of
-// the entry and goes on: until pump() gets an output whose `not_understood` is empty, or is called an election timeout
-// later. A program that ends before that finds the entry in its log after an upgrade.
+// The committed entry at which a member has stopped, because it cannot decode it. The entry stays in the log, and the
+// member applies it after an upgrade.
 struct NotUnderstood {
   raft::EntryId id;
   std::string why;
@@ -111,23 +112,17 @@ struct SnapshotPolicy {
   // The owner writes snapshots on another thread when wants_snapshot() is true. If it does not, the log grows without
   // limit. Members then make snapshots at different times.
   bool beside = false;
-  // For simulations, which restart a member thousands of times: keeps the machine of the newest snapshot if that has at
-  // least this many bytes. A restart still reads and checks the file, but does not decode it again. 0: off.
-  std::uint64_t cache_from_bytes = 0;
 };
 
 struct Options {
-  // The start of a member with an empty disk: the configuration, and optionally a state machine. With index 0 and term
-  // 0, the log starts empty. Every start needs it, also from an existing disk.
+  // The state in which the cluster began: its configuration, and optionally a state machine. With index 0 and term 0,
+  // the log starts empty. Every member needs the same one, at every start.
   std::shared_ptr<const raft::Snapshot> first{};
-  // Further entries of the initial log, in order and not committed, and the member's initial term. If the term is 0,
-  // there are none.
-  std::vector<raft::Entry> first_entries{};
-  raft::Term first_term{};
-  // Set this if the member has run before. An empty disk is then an error, and so is a log that is known to have lost
-  // its end, because the member could vote against its own promises. Remove it, and add it again under another id.
-  bool must_exist = false;
-  std::uint64_t cluster = 0;  // start() fails if the disk belongs to another cluster or member
+  // Set this to false for a member's first start, and only then. start() refuses an empty disk if it is true, and a
+  // disk with a log if it is false.
+  bool must_exist = true;
+  // A number for this cluster alone; a new cluster refuses 0. start() fails on the disk of another cluster or member.
+  std::uint64_t cluster = 0;
   storage::WalOptions wal{};
   SnapshotPolicy snapshot{};
   std::uint64_t request_timeout_ticks = 50;  // after which a write or read times out; 0: never
@@ -137,30 +132,22 @@ struct Options {
   // Whether to fill `appended`, `committed` and `applied` in BasicOutput. Turn this off if you need only the results
   // of requests; it saves copying every entry.
   bool tell_entries = true;
-  // The least number for this run of the member. Late answers to reads of earlier runs are told apart by it. The member
-  // counts its runs on the disk, so this can stay 0.
-  std::uint32_t life = 0;
-  // Deprecated: use `fixes`. These mean raft::Fixes::of_version(2), (3) and (4).
-  bool as_first_released = false;
-  bool as_second_released = false;
-  bool as_third_released = false;
-  // For simulations only: the change that puts this member's id back into `first`. A new machine with a founder's name
-  // starts outside the configuration. It must apply the log's changes to the configuration that all others had.
-  std::optional<raft::ConfChangeSingle> former_self{};
-  bool as_fourth_released = false;  // deprecated: raft::Fixes::of_version(5)
-  // Only simulations of earlier versions, and tests, want fewer.
+  // Only comparisons and replays want fewer.
   raft::Fixes fixes = raft::Fixes::all();
-
-  // `fixes`, without those that a deprecated option turns off.
-  raft::Fixes effective_fixes() const {
-    if (is_newest()) return fixes;
-    const int version = as_first_released ? 2 : as_second_released ? 3 : as_third_released ? 4 : 5;
-    return fixes & raft::Fixes::of_version(version);
-  }
-  // Deprecated, like the options that they read.
-  bool is_after_third() const { return !as_first_released && !as_second_released && !as_third_released; }
-  bool is_newest() const { return is_after_third() && !as_fourth_released; }
+  // For ReadMode::Lease, on every member, together with raft::Config::wait_after_restart.
+  struct Clock {
+    // Never goes back, and keeps running while the machine is suspended, like Linux's CLOCK_BOOTTIME.
+    std::function<std::int64_t()> now_us{};
+    std::int64_t tick_us =
+        0;  // time between two calls of tick(); the member ignores calls that come faster
+  };
+  Clock clock{};
+  // Whether a new member takes part only once the others have admitted it (admission.h). Turn this off only if your
+  // program does that job itself, and then on all members.
+  bool needs_admission = true;
 };
+
+struct SimulatorAccess;
 
 template <StateMachine M>
 class BasicMember {
@@ -170,8 +157,9 @@ class BasicMember {
   using Query = typename M::Query;
   using Output = BasicOutput<M>;
 
-  // Starts a member from the contents of `disk`, or from options.first if the disk is empty. Always sets
-  // async_storage_writes in the configuration, and replaces its fixes by those of `options`.
+  // Starts a member from the contents of `disk`, or at its first start from options.first. Always sets
+  // async_storage_writes in the configuration, and replaces its fixes by those of `options`. Fails if the log is known
+  // to have lost its end.
   static base::Result<BasicMember> start(const raft::Config& config, storage::Disk& disk,
                                          const Options& options) noexcept;
 
@@ -186,20 +174,23 @@ class BasicMember {
   bool running() const { return node_.has_value(); }
   // Stops at once. Does not touch the disk, whose owner must close the files.
   void crash() noexcept;
-  // Starts again from the disk, with the options and the checks of start(). REQUIRES: !running().
+  // Starts again from the disk, with the checks of a start() that is not the first. REQUIRES: !running().
   base::Status restart() noexcept;
   // Last resort after a majority is lost for good, like etcd's --force-new-cluster. Makes this member the only voter,
   // and stops it. Then call restart(). Entries that it never received are lost. Entries not known to be committed are
   // dropped, unless it cannot know: in the paper's dialect, and as a joiner that has not caught up. The other members
-  // must not start again with their old disks. Fails while a sync is under way, and if it needs a snapshot after it has
-  // skipped an entry itself. REQUIRES: running().
+  // belong to another cluster from then on. Fails while a sync is under way, at an entry that it cannot decode, and if
+  // it has never been admitted. REQUIRES: running().
   base::Status force_alone() noexcept;
   // Makes a snapshot of everything that is committed, and stops the member. After restart() its log begins behind that
-  // snapshot, so every new member gets a snapshot, whatever its own Options::first says. Fails if it skips an entry
-  // that no pump() has reported. REQUIRES: running().
+  // snapshot, so every new member gets a snapshot, whatever its own Options::first says. REQUIRES: running().
   base::Status replace_log_by_snapshot() noexcept;
-  // The disk error because of which a running member does nothing more, or nullopt.
+  // The error because of which a running member does nothing more, or nullopt.
   const std::optional<base::Error>& failure() const { return failure_; }
+  // Whether the member takes part in Raft. A new one first waits for the others.
+  bool is_admitted() const { return admission_.is_admitted(); }
+  // For the operator: why the member has stopped, or may have no leader. Empty if it knows of no reason.
+  std::string problem() const;
 
   // Why nothing is written at the moment, if the disk is full. With storage::WalOptions::waits_for_room, such a member
   // takes part in everything that needs no write. It goes on as soon as there is room.
@@ -208,22 +199,23 @@ class BasicMember {
   // All functions from here on REQUIRE: running(). Returns false if only the clock advanced, so that there is no new
   // work for pump().
   bool tick() noexcept;
-  // Handles a message from a peer. Peers may send anything: messages that no correct member sends, or that this one
-  // could not store or decode, are refused.
+  // Handles a message from a peer. Peers may send anything: messages that no correct member sends, that are for another
+  // member or cluster, or that this one could not store or decode, are refused.
   // A snapshot with stored_bytes needs its file first. The receiver writes the parts with a storage::SnapshotWriter,
   // on a Disk of its own on this member's directory and under identity(), and calls finish(). The sender reads them
   // with a storage::SnapshotFile.
   raft::Refusal step(const raft::Message& message) noexcept;
-  // Like a clock that jumps: a leader's lease may no longer hold. Prefer transfer_leadership().
-  raft::Refusal campaign() { return node_->campaign(); }
+  // As raft::RawNode::campaign(). In a new cluster, the election starts as soon as this member is admitted.
+  raft::Refusal campaign();
   void transfer_leadership(raft::NodeId to) { node_->transfer_leadership(to); }
   // Adds, promotes, demotes or removes members. Several changes at once use a joint configuration. The change takes
   // effect when its entry is applied, which Output::configurations reports. Only one change may be pending. The
   // change's context can carry the new members' addresses (raft::address_context). addresses() has them once the
-  // change is applied.
+  // change is applied. At least half of the new voters must have replied to the leader (TooManyNewVoters).
   raft::Refusal propose_conf_change(const raft::ConfChange& change) {
     if (!change.is_encodable()) return raft::Refusal::BadConfChange;
     if (raft::encode(change).size() > storage::kMaxEntryBytes) return raft::Refusal::Malformed;
+    if (!leaves_sponsors(change)) return raft::Refusal::TooManyNewVoters;
     return node_->propose_conf_change(change);
   }
   // Reports whether a MsgSnap reached `peer`. The peer gets no entries until this is called or it answers.
@@ -234,16 +226,16 @@ class BasicMember {
   void report_reconnected(raft::NodeId peer) noexcept;
 
   // Proposes a write. The caller must look for it in Output::applied. Returns TooLarge or NotUnderstood if the state
-  // machine rejects the command, and NotUnderstood if it encodes to no bytes.
-  raft::Refusal propose(const Command& command) noexcept {
-    std::string why;
-    return propose(command, why);
-  }
+  // machine rejects the command, and NotUnderstood if it encodes to no bytes or cannot be decoded again.
+  raft::Refusal propose(const Command& command) noexcept { return try_to_propose(command).refusal; }
   // Proposes a write. Its result comes in Output::finished, even if it is refused.
   Ticket submit(const Command& command) noexcept;
-  // Starts a read. Its result comes in Output::answers. Linearizable reads need raft::ReadOnlyMode::Safe in the
-  // configuration. Otherwise they are only as safe as lease reads.
+  // Starts a read. Its result comes in Output::answers. Only `mode` decides whether it may use a lease,
+  // and not raft::Config::read_only.
   Ticket read(ReadMode mode, const Query& query) noexcept;
+
+  // Whether a read with ReadMode::Lease would be answered without a round of heartbeats.
+  bool lease_holds() const;
 
   // Writes a snapshot while the member keeps running (SnapshotPolicy::beside):
   //
@@ -265,14 +257,12 @@ class BasicMember {
   bool wants_snapshot() const { return snapshot_wanted_ && !snapshot_begun_ && !received_ && !failure_; }
   // REQUIRES: wants_snapshot().
   SnapshotWork begin_snapshot() noexcept;
-  // Leaves the snapshot to a later pump() if it has to wait (NotUnderstood).
   // REQUIRES: called once for each begin_snapshot(), unless the member has crashed since.
   void finish_snapshot(const SnapshotWork& work, const base::Result<std::uint64_t>& written,
                        Output& output);
 
   // Makes a snapshot now, and shortens the log to the policy's keep_entries. Returns false if the last snapshot is as
   // new, or if the disk fails. If a new member needs the snapshot, the member tries again in each election timeout.
-  // Also returns false if the snapshot has to wait (NotUnderstood). A later pump() then makes it.
   bool make_snapshot(Output& output) noexcept;
   // Runs the Ready loop until there is nothing left to do, and adds the results to `output`.
   void pump(Output& output) noexcept;
@@ -282,11 +272,11 @@ class BasicMember {
   // Whether pump() would do nothing, as after most ticks.
   bool is_quiet() const {
     return !node_->has_ready() && recorder_.events.empty() && answers_.empty() && requests_.is_quiet() &&
-           !wants_sync() && !failure_ && !owes_snapshot() && !is_skip_ignored();
+           !wants_sync() && !failure_ && !owes_snapshot() && !admission_.has_messages();
   }
   // REQUIRES: wants_sync().
   storage::Wal::SyncTicket begin_sync();
-  // REQUIRES: called once for each ticket, unless the member has crashed since.
+  // Runs the ticket if the caller has not. Ignores one that is finished already, or from before a crash.
   void finish_sync(const storage::Wal::SyncTicket& ticket, const base::Status& result) noexcept;
   // Syncs in one call.
   void sync_now();
@@ -334,6 +324,8 @@ class BasicMember {
   std::uint64_t fingerprint() const;
 
  private:
+  friend struct SimulatorAccess;
+
   class Recorder : public raft::Observer {
    public:
     Recorder() = default;
@@ -370,6 +362,25 @@ class BasicMember {
     raft::Responses responses{};
   };
 
+  // What only a simulated member has. It lacks the guards of member_guards_inl.h, to show what goes wrong without them.
+  struct Simulated {
+    std::uint64_t cache_from_bytes = 0;
+    std::optional<raft::ConfChangeSingle> former_self{};
+  };
+  // The state of those guards, which a crash loses.
+  struct Guards {
+    SessionGuard<M> sessions{};
+    std::optional<LeaseClock> lease{};
+    std::optional<std::int64_t> no_lease_until_us{};  // because of a peer that does not honour it
+    std::shared_ptr<storage::Wal::SyncTicket::Receipt> open_sync{};
+    bool wants_campaign = false;  // once it is admitted
+  };
+  struct Proposal {
+    raft::Refusal refusal = raft::Refusal::None;
+    std::string why{};       // if the refusal does not say it all
+    std::uint64_t hash = 0;  // see SessionCheck
+  };
+
   BasicMember(const raft::Config& config, storage::Disk& disk, storage::DurableStorage storage,
               const Options& options);
   // Copies or moves all fields.
@@ -378,9 +389,9 @@ class BasicMember {
   // Loads the machine of a snapshot. Returns a new one for a cluster's first snapshot, if that has no data.
   base::Result<M> restore(const raft::Snapshot& snapshot) const;
   base::Status start_core();
+  base::Status create_node();
   void cache_machine(const base::Bytes& snapshot, const M& machine);
-  // `why`: set if the command itself is refused.
-  raft::Refusal propose(const Command& command, std::string& why);
+  Proposal try_to_propose(const Command& command);
   void handle(raft::Ready& ready, Output& output);
   raft::Refusal refuse(const raft::Message& message, raft::Refusal refusal);
   raft::Refusal refuse_snapshot(const raft::Message& message, const base::Error& why);
@@ -394,13 +405,11 @@ class BasicMember {
   void settle(Output& output);  // pumps and syncs until there is nothing left to do
   void fail(const base::Error& why);
   void apply(const raft::Entry& entry, Output& output);
+  bool apply_all(const raft::Entries& entries, Output& output);
   void apply_change(const raft::Entry& entry, Output& output);
   void recall_former_self(Output& output);
   void skip_to(raft::Index index);
-  void skip(const raft::Entry& entry, const base::Error& why, Output& output);
-  bool is_skip_ignored() const { return unheard_ && unheard_->ticks >= config_.election_ticks; }
-  void accept_skips(Output& output);
-  base::Error unheard_error() const;
+  void stop_at(const raft::Entry& entry, const base::Error& why, Output& output);
   void take_addresses(const std::vector<raft::Address>& news, const raft::ConfState& configuration);
   bool may_ask() const;
   raft::Index ask(ReadMode mode, std::uint64_t context);
@@ -424,6 +433,19 @@ class BasicMember {
   // Whether pump() has to make a snapshot for a new member. It must not while a leader's snapshot is being installed.
   bool owes_snapshot() const { return joiner_waits_ && !options_.snapshot.beside && !received_; }
 
+  // member_guards_inl.h
+  bool is_guarded() const { return !simulated_; }
+  base::Status start_guards();
+  Admission::Host as_host() { return {config_, *disk_, storage_, *node_}; }
+  // Returns nullopt if the core may have the message.
+  std::optional<raft::Refusal> screen(const raft::Message& message);
+  void on_admitted();
+  void mark_messages(std::vector<raft::Message>& messages, std::size_t from);
+  bool leaves_sponsors(const raft::ConfChange& change) const;
+  // Returns whether the core gets this tick.
+  bool counts_tick();
+  std::uint32_t honoured_lease_us() const;
+
   // member_seam_inl.h
   storage::Save what_to_save(raft::Message& work, bool must_sync);
   void reply_before_sync(const storage::Save& save, raft::Message& work);
@@ -437,6 +459,10 @@ class BasicMember {
 
   raft::Config config_;
   Options options_;
+  std::optional<Simulated> simulated_;
+  std::uint64_t random_ = 0;  // see random_token()
+  Admission admission_;
+  Guards guards_;
   storage::Disk* disk_;
   storage::DurableStorage storage_;
   struct Unwritten {
@@ -459,7 +485,7 @@ class BasicMember {
     base::Bytes snapshot;
     M machine;
   };
-  std::shared_ptr<const Cached> cached_;        // see SnapshotPolicy::cache_from_bytes; survives a crash
+  std::shared_ptr<const Cached> cached_;        // see Simulated::cache_from_bytes; survives a crash
   std::vector<std::string> refused_snapshots_;  // for the next pump()
   Recorder recorder_;
   BasicRequests<M> requests_;
@@ -467,14 +493,6 @@ class BasicMember {
   raft::Index snapshot_tried_;       // index of the last attempt, successful or not
   bool snapshot_wanted_ = false;     // SnapshotPolicy::beside
   bool snapshot_begun_ = false;
-  // The first skipped entry that the program may not have heard of, and the snapshots that wait for that.
-  struct Unheard {
-    raft::Index index;
-    int ticks = 0;                            // since it was skipped
-    bool wants_snapshot = false;              // make_snapshot() was called
-    std::optional<raft::Snapshot> written{};  // finish_snapshot() was called
-  };
-  std::optional<Unheard> unheard_;
   raft::Index forgotten_to_;           // the log in memory is shortened up to here, a little at a time
   bool joiner_waits_ = false;          // a new member needs a snapshot whose configuration includes it
   std::uint64_t ticks_ = 0;            // since reads were last repeated

@@ -9,21 +9,10 @@
 
 #include "base/assertion.h"
 #include "member/basic_member.h"
+#include "member/startup.h"
 #include "storage/snapshot_file.h"
 
 namespace raftarium::member {
-
-inline storage::Identity identity_of(const raft::Config& config, const Options& options) {
-  return {options.cluster, config.id};
-}
-
-// The one way to open the log of a member that has run, for start() and restart().
-inline base::Result<storage::DurableStorage> open_log(const raft::Config& config, storage::Disk& disk,
-                                                      const Options& options) {
-  using LostSaves = storage::DurableStorage::LostSaves;
-  return storage::DurableStorage::open(disk, identity_of(config, options), options.wal,
-                                       options.must_exist ? LostSaves::Refuse : LostSaves::Report);
-}
 
 template <class T>
 void move_out(std::vector<T>& from, std::vector<T>& to) {
@@ -78,38 +67,19 @@ BasicMember<M>::BasicMember(const raft::Config& config, storage::Disk& disk,
       disk_(&disk),
       storage_(std::move(storage)),
       machine_(new_machine<M>()),
-      requests_(options.life, options.request_timeout_ticks,
-                options.effective_fixes().has("repeat_reads_together")) {
+      requests_(0, options.request_timeout_ticks, options.fixes.has("repeat_reads_together")) {
   config_.async_storage_writes = true;
-  config_.use_fixes(options.effective_fixes());
+  config_.fixes = options.fixes;
 }
 
 template <StateMachine M>
 base::Result<BasicMember<M>> BasicMember<M>::start(const raft::Config& config, storage::Disk& disk,
                                                    const Options& options) noexcept {
-  if (options.first == nullptr) {
-    return base::Error{"member " + std::to_string(config.id.value()) +
-                       ": Options::first: expected the cluster's first snapshot at every start, got null"};
-  }
-  const auto exists = storage::DurableStorage::exists(disk);
-  if (!exists) return exists.error();
-  if (!*exists && options.must_exist) {
-    return base::Error{"member " + std::to_string(config.id.value()) +
-                       ": expected its log, got an empty disk; check the folder, and that its volume is "
-                       "mounted. If the log is lost, it must not vote again: remove it from the "
-                       "configuration, and add it under another id"};
-  }
-  auto storage = *exists ? open_log(config, disk, options)
-                         : storage::DurableStorage::create(disk, identity_of(config, options), options.wal,
-                                                           options.first);
+  auto storage = open_or_create_log(config, disk, options);
   if (!storage) return storage.error();
-  if (!*exists && !options.first_term.is_zero()) {
-    storage::Save save;
-    save.hard_state = {options.first_term, raft::kNone, options.first->index};
-    save.entries = raft::Entries(options.first_entries);
-    if (auto status = storage->save(save); !status) return status.error();
-  }
   BasicMember member(config, disk, std::move(*storage), options);
+  member.random_ = random_token();
+  member.requests_.guard();
   if (auto status = member.start_core(); !status) return status.error();
   return member;
 }
@@ -119,6 +89,10 @@ template <class Other>
 BasicMember<M>::BasicMember(std::in_place_t /*tag*/, Other&& other)
     : config_(std::forward<Other>(other).config_),
       options_(std::forward<Other>(other).options_),
+      simulated_(std::forward<Other>(other).simulated_),
+      random_(std::forward<Other>(other).random_),
+      admission_(std::forward<Other>(other).admission_),
+      guards_(std::forward<Other>(other).guards_),
       disk_(std::forward<Other>(other).disk_),
       storage_(std::forward<Other>(other).storage_),
       unwritten_(std::forward<Other>(other).unwritten_),
@@ -140,7 +114,6 @@ BasicMember<M>::BasicMember(std::in_place_t /*tag*/, Other&& other)
       snapshot_tried_(std::forward<Other>(other).snapshot_tried_),
       snapshot_wanted_(std::forward<Other>(other).snapshot_wanted_),
       snapshot_begun_(std::forward<Other>(other).snapshot_begun_),
-      unheard_(std::forward<Other>(other).unheard_),
       forgotten_to_(std::forward<Other>(other).forgotten_to_),
       joiner_waits_(std::forward<Other>(other).joiner_waits_),
       ticks_(std::forward<Other>(other).ticks_),
@@ -159,6 +132,10 @@ template <StateMachine M>
 BasicMember<M>& BasicMember<M>::operator=(BasicMember other) noexcept {
   config_ = std::move(other.config_);
   options_ = std::move(other.options_);
+  simulated_ = other.simulated_;
+  random_ = other.random_;
+  admission_ = std::move(other.admission_);
+  guards_ = std::move(other.guards_);
   disk_ = other.disk_;
   storage_ = std::move(other.storage_);
   unwritten_ = std::move(other.unwritten_);
@@ -180,7 +157,6 @@ BasicMember<M>& BasicMember<M>::operator=(BasicMember other) noexcept {
   snapshot_tried_ = other.snapshot_tried_;
   snapshot_wanted_ = other.snapshot_wanted_;
   snapshot_begun_ = other.snapshot_begun_;
-  unheard_ = std::move(other.unheard_);
   forgotten_to_ = other.forgotten_to_;
   joiner_waits_ = other.joiner_waits_;
   ticks_ = other.ticks_;
@@ -218,7 +194,7 @@ void BasicMember<M>::crash() noexcept {
   snapshot_tried_ = {};
   snapshot_wanted_ = false;
   snapshot_begun_ = false;
-  unheard_.reset();
+  guards_ = {};
   forgotten_to_ = {};
   joiner_waits_ = false;
 }
@@ -267,7 +243,10 @@ base::Result<M> BasicMember<M>::restore(const raft::Snapshot& snapshot) const {
 template <StateMachine M>
 base::Status BasicMember<M>::restart() noexcept {
   RAFTARIUM_CHECK(!running(), "member ", id(), " is running already");
-  auto storage = open_log(config_, *disk_, options_);
+  using LostSaves = storage::DurableStorage::LostSaves;
+  auto storage = storage::DurableStorage::open(*disk_, identity(), options_.wal,
+                                               is_guarded() ? LostSaves::Refuse : LostSaves::Report,
+                                               storage_.vote_copy());
   if (!storage) return storage.error();
   storage_ = std::move(*storage);
   if (auto status = keep_persistent_state(); !status) return status;
@@ -287,35 +266,62 @@ base::Status BasicMember<M>::start_core() {
   machine_ = std::move(*machine);
   applied_ = storage_.snapshot().snapshot->index;
   addresses_ = storage_.snapshot().snapshot->conf_state.addresses;
+  if (options_.snapshot.beside) storage_.leave_unneeded();
+  base::Status status = create_node();
+  if (status && is_guarded()) status = start_guards();
+  if (!status) node_.reset();
+  return status;
+}
+
+template <StateMachine M>
+base::Status BasicMember<M>::create_node() {
   // The log may begin before the snapshot. Do not apply entries again that the machine already has.
   raft::Config config = config_;
   config.applied = applied_;
+  // The core would trust a lease by its ticks alone.
+  if (is_guarded() && std::exchange(config.read_only, raft::ReadOnlyMode::Safe) != raft::ReadOnlyMode::Safe)
+    config.wait_after_restart = true;
   auto node = raft::RawNode::create(config, storage_, &recorder_);
   if (!node) return node.error();
   node_ = std::move(*node);
-  if (options_.snapshot.beside) storage_.leave_unneeded();
   return {};
 }
 
 template <StateMachine M>
-raft::Refusal BasicMember<M>::propose(const Command& command, std::string& why) {
+auto BasicMember<M>::try_to_propose(const Command& command) -> Proposal {
+  using raft::Refusal;
   if (const base::Status status = check<M>(command); !status) {
-    why = status.error().message;
-    if (!is_too_large<M>(command)) return raft::Refusal::NotUnderstood;
-    why = "the command is too large: " + why;
-    return raft::Refusal::TooLarge;
+    if (!is_too_large<M>(command)) return {Refusal::NotUnderstood, status.error().message};
+    return {Refusal::TooLarge, "the command is too large: " + status.error().message};
   }
-  base::Bytes data = no_throw("encode()", [&] { return M::encode(command); });
-  if (data.empty()) {
-    why = "expected a command of at least one byte, got none: an empty entry is a leader's no-op";
-    return raft::Refusal::NotUnderstood;
+  auto data = is_guarded() ? SessionGuard<M>::encode(command)
+                           : no_throw("encode()", [&] { return M::encode(command); });
+  if (!data) return {Refusal::NotUnderstood, data.error().message};
+  if (data->empty())
+    return {Refusal::NotUnderstood,
+            "expected a command of at least one byte, got none: an empty entry is a leader's no-op"};
+  if (data->size() > storage::kMaxEntryBytes) {  // the log could not keep it
+    return {Refusal::TooLarge, "the command is too large: expected at most " +
+                                   std::to_string(storage::kMaxEntryBytes) + " bytes, got " +
+                                   std::to_string(data->size())};
   }
-  if (data.size() > storage::kMaxEntryBytes) {  // the log could not keep it
-    why = "the command is too large: expected at most " + std::to_string(storage::kMaxEntryBytes) +
-          " bytes, got " + std::to_string(data.size());
-    return raft::Refusal::TooLarge;
+  if (!is_guarded()) return {node_->propose(std::move(*data))};
+  if (failure_) return {Refusal::Stopped, problem()};
+  // Every member would stop at such an entry. For our store, check() has ruled that out.
+  if constexpr (!std::same_as<M, StoreMachine>) {
+    if (const auto decoded = no_throw("decode()", [&] { return M::decode(*data); }); !decoded)
+      return {Refusal::NotUnderstood,
+              "decode() does not accept what encode() gives: " + decoded.error().message};
   }
-  return node_->propose(std::move(data));
+  const bool has_session = session_of<M>(command).client != 0;
+  if (node_->leader() == raft::kNone) {
+    if (!is_admitted()) return {Refusal::NotAdmitted, problem()};
+    return {node_->propose(std::move(*data)), problem()};
+  }
+  // The network may duplicate a forwarded command.
+  if (!has_session && node_->role() != raft::Role::Leader) return {Refusal::NeedsSession};
+  const std::uint64_t hash = has_session ? SessionGuard<M>::hash_of(*data) : 0;
+  return {node_->propose(std::move(*data)), {}, hash};
 }
 
 template <StateMachine M>
@@ -346,9 +352,10 @@ raft::Refusal BasicMember<M>::refuse_snapshot(const raft::Message& message, cons
 
 template <StateMachine M>
 raft::Refusal BasicMember<M>::step(const raft::Message& message) noexcept {
+  if (const auto refusal = is_guarded() ? screen(message) : std::nullopt) return *refusal;
   for (const raft::Entry& entry : message.entries) {
     if (entry.data.size() > storage::kMaxEntryBytes) return refuse(message, raft::Refusal::Malformed);
-    // Reject unreadable commands before they are in the log. apply() handles those that are.
+    // Reject unreadable commands before they are in the log, where they would stop this member.
     const bool proposed =
         message.type == raft::MessageType::MsgProp && entry.type == raft::EntryType::Normal;
     if (proposed && !entry.data.empty() && !no_throw("decode()", [&] { return M::decode(entry.data); })) {
@@ -374,23 +381,24 @@ raft::Refusal BasicMember<M>::step(const raft::Message& message) noexcept {
 template <StateMachine M>
 Ticket BasicMember<M>::submit(const Command& command) noexcept {
   const bool leads = node_->role() == raft::Role::Leader;
-  raft::Refusal refusal = raft::Refusal::None;
-  std::string why;
   // Only the leader can recognise a write without a session (requests.h).
-  if (!leads && session_of<M>(command).client == 0 && node_->leader() != raft::kNone) {
-    refusal = raft::Refusal::NeedsSession;
-  } else {
-    refusal = propose(command, why);
-  }
-  if (refusal != raft::Refusal::None) return requests_.refuse_write(refusal, std::move(why));
-  if (!leads) return requests_.wait_for_write(command, std::nullopt, options_.propose_again);
-  return requests_.wait_for_write(command, raft::EntryId{node_->term(), node_->last_index()});
+  if (!leads && session_of<M>(command).client == 0 && node_->leader() != raft::kNone && !failure_)
+    return requests_.refuse_write(raft::Refusal::NeedsSession);
+  Proposal proposal = try_to_propose(command);
+  if (proposal.refusal != raft::Refusal::None)
+    return requests_.refuse_write(proposal.refusal, std::move(proposal.why));
+  if (!leads) return requests_.wait_for_write(command, std::nullopt, options_.propose_again, proposal.hash);
+  return requests_.wait_for_write(command, raft::EntryId{node_->term(), node_->last_index()}, false,
+                                  proposal.hash);
 }
 
 template <StateMachine M>
 Ticket BasicMember<M>::read(ReadMode mode, const Query& query) noexcept {
+  if (failure_) return requests_.refuse_read(mode, raft::Refusal::Stopped, problem());
+  if (!is_admitted()) return requests_.refuse_read(mode, raft::Refusal::NotAdmitted, problem());
   const bool alone = node_->leader() == raft::kNone;
-  if (mode != ReadMode::Serializable && alone) return requests_.refuse_read(mode, raft::Refusal::NoLeader);
+  if (mode != ReadMode::Serializable && alone)
+    return requests_.refuse_read(mode, raft::Refusal::NoLeader, problem());
   const bool redirects =
       node_->role() != raft::Role::Leader && !config_.dialect.has(raft::DialectOption::ForwardRequests);
   if (mode != ReadMode::Serializable && redirects) return requests_.refuse_read(mode, node_->read_index(0));
@@ -399,7 +407,7 @@ Ticket BasicMember<M>::read(ReadMode mode, const Query& query) noexcept {
 
 template <StateMachine M>
 bool BasicMember<M>::tick() noexcept {
-  bool something = node_->tick();
+  bool something = (!is_guarded() || counts_tick()) && node_->tick();
   requests_.tick();
   // Requests or answers may be lost, so repeat them.
   if (++ticks_ >= static_cast<std::uint64_t>(config_.election_ticks)) {
@@ -408,8 +416,7 @@ bool BasicMember<M>::tick() noexcept {
     something = write_waiting() || something;
     something = retry_joiner_snapshot() || something;
   }
-  if (unheard_ && !is_skip_ignored()) ++unheard_->ticks;
-  return something || unheard_ || !requests_.is_quiet();
+  return something || admission_.has_messages() || !requests_.is_quiet();
 }
 
 // Whether a read can be started. A leader must first commit in its term to know what is committed (§8; etcd 7331).
@@ -423,7 +430,7 @@ bool BasicMember<M>::may_ask() const {
 // Returns the read index if a lease allows it, or 0 if it will come in a later Ready.
 template <StateMachine M>
 raft::Index BasicMember<M>::ask(ReadMode mode, std::uint64_t context) {
-  if (mode == ReadMode::Lease && node_->has_lease()) {
+  if (mode == ReadMode::Lease && lease_holds()) {
     report_lease_read();
     return node_->commit();
   }
@@ -444,13 +451,14 @@ void BasicMember<M>::skip_to(raft::Index index) {
   applied_ = index;
 }
 
-// Skips an entry that this release cannot decode. Every member on this release skips it too, so their stores stay
-// equal.
+// Going on without the entry would make this replica differ from those that know the command.
 template <StateMachine M>
-void BasicMember<M>::skip(const raft::Entry& entry, const base::Error& why, Output& output) {
+void BasicMember<M>::stop_at(const raft::Entry& entry, const base::Error& why, Output& output) {
+  if (options_.tell_entries) output.committed.pop_back();
   output.not_understood.push_back({entry.id(), why.message});
-  if (!unheard_) unheard_ = Unheard{entry.index};
-  skip_to(entry.index);
+  fail({"member " + std::to_string(id().value()) + " cannot decode entry " +
+        std::to_string(entry.index.value()) + ": " + why.message +
+        "; upgrade this member, and start it again"});
 }
 
 template <StateMachine M>
@@ -471,7 +479,7 @@ void BasicMember<M>::take_addresses(const std::vector<raft::Address>& news,
 template <StateMachine M>
 void BasicMember<M>::apply_change(const raft::Entry& entry, Output& output) {
   const auto change = raft::decode_conf_change(entry.data, entry.type);
-  if (!change) return skip(entry, change.error(), output);
+  if (!change) return stop_at(entry, change.error(), output);
   raft::ConfState configuration = node_->apply_conf_change(
       *change, config_.fixes.has("snapshot_after_joining") ? entry.index : raft::Index());
   take_addresses(raft::addresses_in(change->context), configuration);
@@ -483,10 +491,10 @@ void BasicMember<M>::apply_change(const raft::Entry& entry, Output& output) {
 }
 
 // The member cannot stand for election in this configuration, because the change that added it is still to be applied
-// (raft::Config::join_caught_up).
+// (the fix "join_caught_up").
 template <StateMachine M>
 void BasicMember<M>::recall_former_self(Output& output) {
-  raft::ConfState configuration = node_->apply_conf_change({.changes = {*options_.former_self}});
+  raft::ConfState configuration = node_->apply_conf_change({.changes = {*simulated_->former_self}});
   configuration.addresses = addresses_;
   output.configurations.push_back({options_.first->index, std::move(configuration)});
 }
@@ -501,7 +509,8 @@ void BasicMember<M>::want_sync() {
 
 template <StateMachine M>
 void BasicMember<M>::apply(const raft::Entry& entry, Output& output) {
-  if (options_.former_self && entry.index == options_.first->index + 1) recall_former_self(output);
+  if (simulated_ && simulated_->former_self && entry.index == options_.first->index + 1)
+    recall_former_self(output);
   if (options_.tell_entries) output.committed.push_back(entry);
   applied_bytes_ += entry.size();
   requests_.committed(entry.id());
@@ -511,17 +520,31 @@ void BasicMember<M>::apply(const raft::Entry& entry, Output& output) {
     return;
   }
   auto command = no_throw("decode()", [&] { return M::decode(entry.data); });
-  if (!command) return skip(entry, command.error(), output);
+  if (!command) return stop_at(entry, command.error(), output);
   before_apply(entry.index, output);
   const Session session = session_of<M>(*command);
   const std::uint64_t index = entry.index.value();
+  SessionCheck check;
+  const bool is_checked = session.client != 0 && is_guarded();
+  if (is_checked) check = guards_.sessions.before_apply(machine_, *command, session, entry.data);
   const bool told = options_.tell_entries;
   const Outcome outcome = no_throw("apply()", [&] {
     return told ? machine_.apply(index, *command) : machine_.apply(index, std::move(*command));
   });
   applied_ = entry.index;
-  requests_.took_effect(entry.id(), session, outcome);
+  if (is_checked) SessionGuard<M>::after_apply(outcome, check);
+  requests_.took_effect(entry.id(), session, outcome, check);
   if (told) output.applied.push_back({entry.id(), std::move(*command), outcome});
+}
+
+// Returns false if it has stopped at one of them.
+template <StateMachine M>
+bool BasicMember<M>::apply_all(const raft::Entries& entries, Output& output) {
+  for (const raft::Entry& entry : entries) {
+    apply(entry, output);
+    if (applied_ != entry.index) return false;
+  }
+  return true;
 }
 
 template <StateMachine M>
@@ -541,7 +564,7 @@ void BasicMember<M>::handle(raft::Ready& ready, Output& output) {
       write_or_wait(std::move(message), ready.must_sync);
       if (failure_) return;
     } else if (message.to == raft::kApplyThread) {
-      for (const raft::Entry& entry : message.entries) apply(entry, output);
+      if (!apply_all(message.entries, output)) return;
       for (const raft::Message& response : message.responses) node_->step(response);
     } else {
       output.messages.push_back(std::move(message));
@@ -569,8 +592,7 @@ void BasicMember<M>::report_reconnected(raft::NodeId peer) noexcept {
 template <StateMachine M>
 void BasicMember<M>::pump(Output& output) noexcept {
   forget(kForgottenAtATime);
-  // An output that still holds a report may be unread, as in a loop that pumps and syncs until nothing is left.
-  if (unheard_ && (output.not_understood.empty() || is_skip_ignored())) accept_skips(output);
+  const std::size_t earlier_messages = output.messages.size();
   if (owes_snapshot() && !failure_) make_snapshot(output);
   while (!failure_) {
     if (requests_.has_unasked() && may_ask()) {
@@ -589,6 +611,7 @@ void BasicMember<M>::pump(Output& output) noexcept {
   }
   if (offered_ != nullptr && !failure_) save_offered_snapshot(output);
   move_out(answers_, output.messages);
+  if (is_guarded()) mark_messages(output.messages, earlier_messages);
   if (!failure_) requests_.read_from(machine_, applied_);
   requests_.take(output.finished, output.answers);
   move_out(recorder_.events, output.events);
@@ -614,6 +637,7 @@ raft::Status BasicMember<M>::status() const {
 
 #include "member/member_fingerprint_inl.h"
 #include "member/member_forcing_inl.h"
+#include "member/member_guards_inl.h"
 #include "member/member_seam_inl.h"
 #include "member/member_snapshots_inl.h"
 #include "member/member_writes_inl.h"

@@ -2,11 +2,11 @@
 // LeaseClock: ends a leader's lease by elapsed time.
 //
 // The core counts a lease in ticks. If the leader's ticks come late, as on a busy or paused machine, the followers'
-// promise not to vote ends first, and a lease read can be stale. So note the time of each tick, and ask holds() before
-// each lease read. If it returns false, read with ReadMode::Linearizable.
+// promise not to vote ends first, and a lease read can be stale. The same happens if a follower's ticks come early.
+// A member with Options::clock guards against both with this class. With the core alone, note the time of each tick,
+// leave out those that are early, and ask holds() before each lease read.
 //
-// REQUIRES: no member ticks sooner than one tick length after its last tick, so do not catch up on missed ticks. The
-// clock must keep running while the machine is suspended, like Linux's CLOCK_BOOTTIME.
+// REQUIRES: the clock keeps running while the machine is suspended, like Linux's CLOCK_BOOTTIME.
 
 #include <cstddef>
 #include <cstdint>
@@ -22,17 +22,28 @@ class LeaseClock {
   LeaseClock(int election_ticks, std::int64_t tick_us)
       : tick_us_(tick_us), ticked_at_us_(static_cast<std::size_t>(election_ticks)) {}
 
+  std::int64_t lease_us() const { return static_cast<std::int64_t>(ticked_at_us_.size() - 1) * tick_us_; }
+
+  // Whether a tick at `now_us` could end this member's promise not to vote before lease_us() have passed.
+  bool is_early(std::int64_t now_us) const {
+    const std::size_t length = ticked_at_us_.size() - 1;
+    return ticks_ >= length &&
+           now_us - ticked_at_us_[(ticks_ - length) % ticked_at_us_.size()] < lease_us();
+  }
+
   // Call for each tick, with a time that was read before it.
   void tick(std::int64_t now_us) { ticked_at_us_[ticks_++ % ticked_at_us_.size()] = now_us; }
 
   // Whether `node` has a lease at `now_us`. Read that time after the request has arrived.
   bool holds(const raft::RawNode& node, std::int64_t now_us) const {
+    // The change may leave a sole voter, which campaign() lets elect itself right after a restart.
+    if (raft::is_changing_members(node)) return false;
     const int left = raft::lease_ticks_left(node);
     const int length = static_cast<int>(ticked_at_us_.size()) - 1;
     // The heartbeat that a quorum has confirmed was sent after the tick that is `age` ticks old.
     const auto age = static_cast<std::size_t>(length - left);
     if (left <= 0 || age >= ticks_) return false;
-    return now_us - ticked_at_us_[(ticks_ - 1 - age) % ticked_at_us_.size()] < length * tick_us_;
+    return now_us - ticked_at_us_[(ticks_ - 1 - age) % ticked_at_us_.size()] < lease_us();
   }
 
  private:

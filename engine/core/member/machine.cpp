@@ -31,21 +31,47 @@ std::optional<raft::ConfChangeSingle> place_in(const raft::ConfState& first, raf
 
 }  // namespace
 
+struct SimulatorAccess {
+  static base::Result<Member> start(const raft::Config& config, storage::Disk& disk, const Options& options,
+                                    const MachineOptions& own,
+                                    std::optional<raft::ConfChangeSingle> former_self) {
+    using storage::DurableStorage;
+    const auto exists = DurableStorage::exists(disk);
+    if (!exists) return exists.error();
+    const storage::Identity identity{options.cluster, config.id};
+    const auto votes = own.has_vote_file ? DurableStorage::VoteCopy::Keep : DurableStorage::VoteCopy::None;
+    auto log = *exists ? DurableStorage::open(disk, identity, options.wal,
+                                              DurableStorage::LostSaves::Report, votes)
+                       : DurableStorage::create(disk, identity, options.wal, options.first, votes);
+    if (!log) return log.error();
+    if (!*exists && !own.first_term.is_zero()) {
+      const storage::Save save{{own.first_term, raft::kNone, options.first->index}, own.first_entries};
+      if (auto status = log->save(save); !status) return status.error();
+    }
+    Member member(config, disk, std::move(*log), options);
+    member.simulated_ = Member::Simulated{own.cache_from_bytes, former_self};
+    member.requests_.begin_life(own.life);
+    if (auto status = member.start_core(); !status) return status.error();
+    return member;
+  }
+  static raft::Refusal time_out(Member& member) { return member.node_->time_out(); }
+};
+
 base::Result<Machine> Machine::start(const raft::Config& config, const Options& options,
-                                     const OpenDisk& open) {
-  Machine machine(options, open);
+                                     const MachineOptions& own, const OpenDisk& open) {
+  Machine machine(options, own, open);
   if (!open) machine.simulated_ = std::make_unique<storage::MemoryDisk>();
   if (auto status = machine.open_disk(); !status) return status.error();
-  auto member = Member::start(config, machine.disk(), options);
+  auto member = SimulatorAccess::start(config, machine.disk(), options, own, std::nullopt);
   if (!member) return member.error();
   machine.member_ = std::make_unique<Member>(std::move(*member));
   // Only for the first start: a wiped machine has lost these entries.
-  machine.options_.first_entries.clear();
-  machine.options_.first_term = raft::Term();
+  machine.own_.first_entries.clear();
+  machine.own_.first_term = raft::Term();
   return machine;
 }
 
-Machine::Machine(const Machine& other) : options_(other.options_) {
+Machine::Machine(const Machine& other) : options_(other.options_), own_(other.own_) {
   CHECK(other.simulated_ != nullptr, "a member on a real disk cannot be copied");
   simulated_ = std::make_unique<storage::MemoryDisk>(*other.simulated_);
   member_ = std::make_unique<Member>(*other.member_);
@@ -54,6 +80,7 @@ Machine::Machine(const Machine& other) : options_(other.options_) {
 
 Machine& Machine::operator=(Machine other) noexcept {
   options_ = std::move(other.options_);
+  own_ = std::move(other.own_);
   open_ = std::move(other.open_);
   simulated_ = std::move(other.simulated_);
   real_ = std::move(other.real_);
@@ -68,6 +95,8 @@ base::Status Machine::open_disk() {
   real_ = std::move(*disk);
   return {};
 }
+
+raft::Refusal Machine::time_out() { return SimulatorAccess::time_out(*member_); }
 
 void Machine::crash(Unsynced unsynced, base::Prng& prng) {
   member_->crash();
@@ -124,13 +153,12 @@ base::Status Machine::wipe(bool joins, raft::Epoch incarnation) {
     if (auto status = real_->sync_directory(); !status) return status;
   }
   Options options = options_;
-  options.must_exist = false;
-  if (joins && options.effective_fixes().has("recall_former_self"))
-    options.former_self = place_in(options.first->conf_state, member_->id());
+  const auto former_self =
+      joins && own_.recalls_former_self ? place_in(options.first->conf_state, member_->id()) : std::nullopt;
   if (joins) options.first = without(*options.first, member_->id());
   raft::Config config = member_->config();
   config.incarnation = incarnation;
-  auto blank = Member::start(config, disk(), options);
+  auto blank = SimulatorAccess::start(config, disk(), options, own_, former_self);
   if (!blank) return blank.error();
   *member_ = std::move(*blank);
   member_->crash();

@@ -1,9 +1,15 @@
 #pragma once
-// Machine: a member together with its disk. It can be copied if the disk is simulated, and then the copy is
-// independent. With a real disk it can only be moved.
+// Machine: the simulator's member, together with its disk. It can be copied if the disk is simulated, and then the copy
+// is independent. With a real disk it can only be moved.
+//
+// Lessons show what goes wrong without precautions, so its member lacks the guards that BasicMember::start() gives
+// every program: it starts on any disk, takes part at once, trusts leases and sessions, and names no cluster in its
+// messages. This header is not installed.
 
 #include <functional>
 #include <memory>
+#include <optional>
+#include <vector>
 
 #include "base/prng.h"
 #include "base/result.h"
@@ -21,6 +27,23 @@ enum class Unsynced : std::uint8_t {
 };
 const char* describe(Unsynced unsynced);  // "lost"
 
+// What a simulation chooses beyond Options.
+struct MachineOptions {
+  // Further entries of the initial log, in order and not committed, and the member's initial term. If the term is 0,
+  // there are none.
+  std::vector<raft::Entry> first_entries{};
+  raft::Term first_term{};
+  std::uint32_t life =
+      0;  // the lowest number for this run of the member, which tells its reads from earlier ones
+  bool has_vote_file = true;
+  // A simulation restarts a member thousands of times. It keeps the machine of the newest snapshot if that has at
+  // least this many bytes. A restart still reads and checks the file, but does not decode it again. 0: off.
+  std::uint64_t cache_from_bytes = 0;
+  // A wiped machine with a founder's id starts outside the configuration. With this, it applies the log's changes to
+  // the configuration that all others had.
+  bool recalls_former_self = true;
+};
+
 class Machine {
  public:
   // Opens the directory of a real disk. Called again at each restart.
@@ -28,7 +51,7 @@ class Machine {
 
   // Starts on the disk that `open` returns, or on a new simulated disk without `open`.
   static base::Result<Machine> start(const raft::Config& config, const Options& options,
-                                     const OpenDisk& open = {});
+                                     const MachineOptions& own = {}, const OpenDisk& open = {});
 
   // REQUIRES: simulated().
   Machine(const Machine& other);
@@ -44,6 +67,8 @@ class Machine {
   storage::MemoryDisk* simulated() { return simulated_.get(); }
   const storage::MemoryDisk* simulated() const { return simulated_.get(); }
 
+  // Makes the member's election timer run out, even if that breaks a leader's lease.
+  raft::Refusal time_out();
   // Stops the member at once. `prng` chooses what survives with Torn. A real disk always behaves as with Kept.
   void crash(Unsynced unsynced, base::Prng& prng);
   // REQUIRES: the member is not running. Returns an error if the disk prevents the start; calling again may succeed.
@@ -56,10 +81,12 @@ class Machine {
   base::Status wipe(bool joins = false, raft::Epoch incarnation = {});
 
  private:
-  Machine(const Options& options, OpenDisk open) : options_(options), open_(std::move(open)) {}
+  Machine(Options options, MachineOptions own, OpenDisk open)
+      : options_(std::move(options)), own_(std::move(own)), open_(std::move(open)) {}
   base::Status open_disk();
 
   Options options_;
+  MachineOptions own_;
   OpenDisk open_;
   std::unique_ptr<storage::MemoryDisk> simulated_;
   std::unique_ptr<storage::Disk> real_;  // null while the member is not running

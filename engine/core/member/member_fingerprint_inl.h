@@ -34,10 +34,6 @@ std::uint64_t BasicMember<M>::fingerprint() const {
   hasher.add(applied_bytes_, snapshot_tried_.value());
   hasher.add(joiner_waits_ ? 1 : 0, failure_ ? 1 : 0);
   if (offered_ != nullptr) add_snapshot(*offered_, hasher);
-  if (unheard_) {
-    hasher.add(unheard_->index.value(), static_cast<std::uint64_t>(unheard_->ticks));
-    hasher.add(unheard_->wants_snapshot ? 1 : 0, unheard_->written ? unheard_->written->index.value() : 0);
-  }
 
   const raft::HardState& durable = storage_.hard_state();
   hasher.add(durable.term.value(), durable.vote.value());

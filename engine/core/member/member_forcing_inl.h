@@ -26,6 +26,8 @@ inline std::vector<raft::ConfChange> changes_to_sole_voter(const raft::ConfState
 template <StateMachine M>
 base::Status BasicMember<M>::force_alone() noexcept {
   if (syncing_) return base::Error{"force_alone: a sync is under way; call finish_sync() first"};
+  if (!is_admitted())
+    return base::Error{"force_alone: expected a member that has taken part, got a new one"};
   base::Status status = write_forced_log();
   crash();
   return status;
@@ -37,18 +39,22 @@ base::Status BasicMember<M>::write_forced_log() {
   if (config_.incarnation == raft::kAwaitsRemoval) set_incarnation({});
   Output known;  // apply all committed entries first, because they may change the voters
   settle(known);
+  if (failure_ && is_guarded()) return *failure_;
   if (applied_ < node_->commit() && config_.fixes.has("sync_before_change"))
     return failure_.value_or(base::Error{"force_alone: committed entries still wait for the disk"});
 
   // The paper stores no commit index, and a joiner holds it back until it has caught up. A member that is alone
   // already would commit its whole log as the next leader, with any changes in it.
   const raft::ConfState committed = node_->conf_state();
-  const bool is_joining =
-      (config_.join_caught_up && !committed.has(id())) || raft::epoch_at(applied_) < node_->incarnation();
+  const bool is_joining = (config_.fixes.has("join_caught_up") && !committed.has(id())) ||
+                          raft::epoch_at(applied_) < node_->incarnation();
   if (is_joining || !config_.dialect.has(raft::DialectOption::DurableCommit) ||
       changes_to_sole_voter(committed, id()).empty()) {
     const auto rest = storage_.entries(applied_ + 1, storage_.last_index() + 1, raft::kNoLimit);
-    for (const raft::Entry& entry : rest.entries) apply(entry, known);
+    if (!apply_all(rest.entries, known)) return *failure_;
+  }
+  if (is_guarded() && options_.needs_admission) {
+    if (auto status = admission_.begin_new_cluster(*disk_); !status) return status;
   }
 
   const raft::Term term = node_->term() + 1;
@@ -65,7 +71,6 @@ base::Status BasicMember<M>::write_forced_log() {
 // in one of those. So its new cluster begins with a snapshot at that index.
 template <StateMachine M>
 base::Status BasicMember<M>::skip_predecessor(raft::Term term) {
-  if (unheard_) return unheard_error();
   skip_to(raft::Index(node_->incarnation().value() - 1));
   raft::ConfState alone{.voters = {id()}};
   take_addresses({}, alone);

@@ -59,12 +59,6 @@ template <StateMachine M>
 void BasicMember<M>::finish_snapshot(const SnapshotWork& work, const base::Result<std::uint64_t>& written,
                                      Output& output) {
   RAFTARIUM_CHECK(snapshot_begun_, "no snapshot was begun");
-  // The file alone is harmless, because a restart uses only a snapshot that the log marks.
-  if (written && unheard_ && unheard_->index <= work.snapshot.index) {
-    unheard_->written = work.snapshot;
-    unheard_->written->stored_bytes = *written;
-    return;
-  }
   snapshot_begun_ = false;
   if (failure_) return;
   // A leader may have sent a newer snapshot in the meantime, which may still wait for its sync.
@@ -88,21 +82,6 @@ bool BasicMember<M>::make_snapshot(Output& output) noexcept {
   return save_snapshot(node_->applied(), machine_, output);
 }
 
-// Runs before pump() applies anything, or a member that skips an entry in every pump() would never get its snapshot.
-template <StateMachine M>
-void BasicMember<M>::accept_skips(Output& output) {
-  const Unheard heard = *std::exchange(unheard_, std::nullopt);
-  if (heard.written)
-    finish_snapshot({new_machine<M>(), *heard.written}, heard.written->stored_bytes, output);
-  if (heard.wants_snapshot && !received_) make_snapshot(output);
-}
-
-template <StateMachine M>
-base::Error BasicMember<M>::unheard_error() const {
-  return base::Error{"cannot decode entry " + std::to_string(unheard_->index.value()) +
-                     ", and a snapshot would lose it for good; upgrade this member"};
-}
-
 template <StateMachine M>
 base::Status BasicMember<M>::replace_log_by_snapshot() noexcept {
   Output output;
@@ -112,11 +91,12 @@ base::Status BasicMember<M>::replace_log_by_snapshot() noexcept {
   base::Status status;
   if (failure_) {
     status = *failure_;
-  } else if (unheard_) {
-    status = unheard_error();
   } else if (storage_.snapshot().snapshot->index < node_->commit()) {
     status = base::Error{output.refused_snapshots.empty() ? "committed entries still wait for the disk"
                                                           : output.refused_snapshots.back()};
+  } else if (is_guarded() && options_.needs_admission && is_admitted() &&
+             node_->conf_state() == raft::ConfState{.voters = {id()}}) {
+    status = admission_.accept_any_first(*disk_);
   }
   crash();
   return status;
@@ -142,10 +122,6 @@ bool BasicMember<M>::save_snapshot(raft::Index applied, const M& machine, Output
   if (failure_ || applied <= storage_.snapshot().snapshot->index) return false;
   // The configuration is already that of the leader's snapshot.
   if (received_ && config_.fixes.has("snapshot_fences_changes")) return false;
-  if (unheard_) {
-    unheard_->wants_snapshot = true;
-    return false;
-  }
   // Reset the counters also if this fails, so that a full disk is not tried again at once.
   applied_bytes_ = 0;
   snapshot_tried_ = applied;
@@ -191,7 +167,7 @@ void BasicMember<M>::save_offered_snapshot(Output& output) {
 
 template <StateMachine M>
 void BasicMember<M>::cache_machine(const base::Bytes& snapshot, const M& machine) {
-  const std::uint64_t least = options_.snapshot.cache_from_bytes;
+  const std::uint64_t least = simulated_ ? simulated_->cache_from_bytes : 0;
   if (least > 0 && snapshot.size() >= least)
     cached_ = std::make_shared<const Cached>(Cached{snapshot, copy_machine(machine)});
 }

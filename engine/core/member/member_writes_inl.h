@@ -99,6 +99,7 @@ void BasicMember<M>::release_writes() {
       if (newest) received_.reset();
       addresses_ = write.snapshot->conf_state.addresses;
       applied_bytes_ = 0;
+      guards_.sessions = {};
       requests_.restored(write.snapshot->index, machine_);
     }
     report_durable(write);
@@ -117,12 +118,18 @@ template <StateMachine M>
 storage::Wal::SyncTicket BasicMember<M>::begin_sync() {
   RAFTARIUM_CHECK(wants_sync(), "there is nothing to sync");
   syncing_ = true;
-  return storage_.begin_sync();
+  storage::Wal::SyncTicket ticket = storage_.begin_sync();
+  if (is_guarded()) {
+    if (!ticket.receipt) ticket.receipt = std::make_shared<storage::Wal::SyncTicket::Receipt>();
+    guards_.open_sync = ticket.receipt;
+  }
+  return ticket;
 }
 
 template <StateMachine M>
 void BasicMember<M>::finish_sync(const storage::Wal::SyncTicket& ticket,
                                  const base::Status& result) noexcept {
+  if (is_guarded() && (!syncing_ || ticket.receipt != guards_.open_sync)) return;
   RAFTARIUM_CHECK(syncing_, "no sync is under way");
   syncing_ = false;
   if (auto status = storage_.finish_sync(ticket, result); !status) return fail(status.error());

@@ -23,14 +23,14 @@
 
 namespace raftarium::member {
 
-using Ticket = std::uint64_t;  // number of a request, from 1; starts again after a crash
+using Ticket = std::uint64_t;  // number of a request, from 1
 
 enum class RequestEnd : std::uint8_t {
   Committed,  // a write was applied, with the store's outcome; a read was answered
   Refused,    // it was rejected and never takes effect; `refusal` says why
   Dropped,    // another entry was committed in its place, so this attempt never takes effect
   TimedOut,   // no answer in time; a write may have been committed, or may still be
-  Unknown,    // a snapshot replaced its place in the log, so it may have been applied or not
+  Unknown,    // the write may have been applied or not; `why` says what keeps this member from knowing
 };
 const char* describe(RequestEnd end);
 
@@ -39,19 +39,17 @@ struct BasicFinished {
   Ticket ticket = 0;
   RequestEnd end = RequestEnd::Committed;
   raft::Refusal refusal = raft::Refusal::None;
-  raft::EntryId entry{};  // Committed: the write's entry; none if a snapshot contained the result
+  raft::EntryId entry{};  // Committed: the write's entry
   Outcome outcome{};      // Committed
-  std::string why{};      // Refused: the reason, with the limit that was broken
+  std::string why{};      // Refused and Unknown: the reason, and what to do
 };
 using Finished = BasicFinished<kv::Outcome>;
 
 // How up to date an answer must be.
 enum class ReadMode : std::uint8_t {
-  // Includes every write acknowledged before. Needs a round of heartbeats (§6.4), unless raft::Config::read_only is
-  // LeaseBased: then every such read relies on the leader's lease while it lasts.
-  Linearizable,
-  // The same if all clocks run at the same speed, because the leader relies on its lease. Read as Linearizable if there
-  // is no lease: not the leader, no raft::Config::wait_after_restart, or handing over.
+  Linearizable,  // includes every write acknowledged before; needs a round of heartbeats (§6.4)
+  // The same without that round, while Options::clock shows that the leader's lease holds. Otherwise it is read as
+  // Linearizable. Relies on all clocks running at the same speed.
   Lease,
   Serializable,  // this member's state, at once; possibly outdated
 };
@@ -67,8 +65,15 @@ struct BasicAnswer {
   raft::Index applied{};     // the last entry applied before the answer
   Reply result{};
   std::uint64_t context = 0;  // of the raft::ReadState that gave the read index, if one did
+  std::string why{};          // Refused: the reason, and what to do
 };
 using Answer = BasicAnswer<kv::RangeResult>;
+
+// What session_guard.h knows about an applied command.
+struct SessionCheck {
+  std::uint64_t hash = 0;                       // tells it from other commands with the same session
+  raft::Refusal refusal = raft::Refusal::None;  // why it must not be acknowledged
+};
 
 template <StateMachine M>
 class BasicRequests {
@@ -87,7 +92,14 @@ class BasicRequests {
 
   // Drops all requests. Later reads get new contexts, so answers to earlier reads are ignored.
   void begin_life() { begin_life(life_ + 1); }
-  void begin_life(std::uint32_t life) { *this = BasicRequests(life, timeout_ticks_, shares_answers_); }
+  void begin_life(std::uint32_t life) {
+    BasicRequests next(life, timeout_ticks_, shares_answers_);
+    next.is_guarded_ = is_guarded_;
+    if (is_guarded_) next.last_ = last_;
+    *this = std::move(next);
+  }
+  // From now on, tickets do not repeat after begin_life(), and a sequence number in a snapshot acknowledges no write.
+  void guard() { is_guarded_ = true; }
   std::uint32_t life() const { return life_; }
   // A new machine counts its lives from the start, so its contexts also depend on raft::RawNode::epoch(). Waiting
   // reads ask again if that has changed.
@@ -99,9 +111,10 @@ class BasicRequests {
 
   Ticket refuse_write(raft::Refusal refusal, std::string why = {});
   // Call after proposing a write. `entry`: its entry, if this member leads. `keep`: store the command for
-  // propose_again().
-  Ticket wait_for_write(const Command& command, std::optional<raft::EntryId> entry, bool keep = false);
-  Ticket refuse_read(ReadMode mode, raft::Refusal refusal);
+  // propose_again(). `hash`: as in SessionCheck.
+  Ticket wait_for_write(const Command& command, std::optional<raft::EntryId> entry, bool keep = false,
+                        std::uint64_t hash = 0);
+  Ticket refuse_read(ReadMode mode, raft::Refusal refusal, std::string why = {});
   Ticket wait_for_read(ReadMode mode, Query query);
 
   // An entry was committed. If it was a command, call applied() too.
@@ -110,7 +123,8 @@ class BasicRequests {
     took_effect(entry, session_of<M>(command), outcome);
   }
   // Same, with the command's session.
-  void took_effect(raft::EntryId entry, const Session& session, const Outcome& outcome);
+  void took_effect(raft::EntryId entry, const Session& session, const Outcome& outcome,
+                   const SessionCheck& check = {});
   // A snapshot at `index` has replaced the machine.
   void restored(raft::Index index, const M& machine);
   void tick() {
@@ -183,6 +197,7 @@ class BasicRequests {
     Session session;
     raft::EntryId entry{};  // none if forwarded
     std::uint64_t asked_at = 0;
+    std::uint64_t hash = 0;
     std::optional<Command> forwarded{};  // for propose_again()
   };
   struct Read {
@@ -216,6 +231,7 @@ class BasicRequests {
   std::uint32_t life_;
   std::uint64_t timeout_ticks_;
   bool shares_answers_;
+  bool is_guarded_ = false;
   bool repeats_ = false;   // one more question is due, for all reads in by_context_
   std::uint64_t now_ = 0;  // in ticks
   Ticket last_ = 0;
@@ -248,9 +264,9 @@ Ticket BasicRequests<M>::refuse_write(raft::Refusal refusal, std::string why) {
 
 template <StateMachine M>
 Ticket BasicRequests<M>::wait_for_write(const Command& command, std::optional<raft::EntryId> entry,
-                                        bool keep) {
+                                        bool keep, std::uint64_t hash) {
   const Ticket ticket = next();
-  Write write{session_of<M>(command), {}, now_};
+  Write write{session_of<M>(command), {}, now_, hash};
   if (keep) write.forwarded = command;
   if (entry) {
     write.entry = *entry;
@@ -262,9 +278,14 @@ Ticket BasicRequests<M>::wait_for_write(const Command& command, std::optional<ra
 }
 
 template <StateMachine M>
-Ticket BasicRequests<M>::refuse_read(ReadMode mode, raft::Refusal refusal) {
+Ticket BasicRequests<M>::refuse_read(ReadMode mode, raft::Refusal refusal, std::string why) {
   const Ticket ticket = next();
-  answers_.push_back({.ticket = ticket, .mode = mode, .end = RequestEnd::Refused, .refusal = refusal});
+  if (why.empty()) why = raft::describe(refusal);
+  answers_.push_back({.ticket = ticket,
+                      .mode = mode,
+                      .end = RequestEnd::Refused,
+                      .refusal = refusal,
+                      .why = std::move(why)});
   return ticket;
 }
 
@@ -304,8 +325,13 @@ void BasicRequests<M>::committed(raft::EntryId entry) {
 }
 
 template <StateMachine M>
-void BasicRequests<M>::took_effect(raft::EntryId entry, const Session& session, const Outcome& outcome) {
-  const Finished how{.end = RequestEnd::Committed, .entry = entry, .outcome = outcome};
+void BasicRequests<M>::took_effect(raft::EntryId entry, const Session& session, const Outcome& outcome,
+                                   const SessionCheck& check) {
+  Finished how{.end = RequestEnd::Committed, .refusal = check.refusal, .entry = entry, .outcome = outcome};
+  if (check.refusal != raft::Refusal::None) {
+    how.end = check.refusal == raft::Refusal::SequenceInUse ? RequestEnd::Refused : RequestEnd::Unknown;
+    how.why = raft::describe(check.refusal);
+  }
   while (true) {
     const auto at = by_index_.lower_bound({entry.index, 0});
     if (at == by_index_.end() || at->first != entry.index) break;
@@ -313,10 +339,9 @@ void BasicRequests<M>::took_effect(raft::EntryId entry, const Session& session, 
   }
   if (session.client == 0) return;
   const SessionKey key = key_of(session);
-  while (true) {
-    const auto at = by_session_.lower_bound({key, 0});
-    if (at == by_session_.end() || at->first != key) break;
-    finish(at->second, how);
+  for (auto at = by_session_.lower_bound({key, 0}); at != by_session_.end() && at->first == key;) {
+    const Ticket ticket = (at++)->second;
+    if (writes_.find(ticket)->second.hash == check.hash) finish(ticket, how);
   }
 }
 
@@ -326,10 +351,12 @@ void BasicRequests<M>::restored(raft::Index index, const M& machine) {
   for (const auto& [ticket, write] : writes_) {
     const auto last = write.session.client == 0 ? std::nullopt : last_of(machine, write.session.client);
     const bool passed = last && last->sequence > write.session.sequence;
-    if (last && last->sequence == write.session.sequence) {
+    const bool is_last = last && last->sequence == write.session.sequence;
+    if (is_last && !is_guarded_) {
       ended.push_back({ticket, {.end = RequestEnd::Committed, .outcome = last->outcome}});
-    } else if (passed || (!write.entry.index.is_zero() && write.entry.index <= index)) {
-      ended.push_back({ticket, {.end = RequestEnd::Unknown}});
+    } else if (is_last || passed || (!write.entry.index.is_zero() && write.entry.index <= index)) {
+      ended.push_back(
+          {ticket, {.end = RequestEnd::Unknown, .why = "a snapshot has replaced its part of the log"}});
     }
   }
   for (const auto& [ticket, how] : ended) finish(ticket, how);

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "member/admission_file.h"
 #include "storage/memory_disk.h"
 
 namespace raftarium::member {
@@ -25,9 +26,10 @@ base::Status write_anew(const storage::Save& save, const storage::WalOptions& op
   const auto names = disk.list();
   if (!names) return names.error();
   for (const std::string& name : *names) {
+    if (name == kAdmissionFileName) continue;
     if (auto status = disk.remove(name); !status) return status;
   }
-  auto fresh = storage::DurableStorage::create(disk, identity, options, snapshot);
+  auto fresh = storage::DurableStorage::create(disk, identity, options, snapshot, storage.vote_copy());
   if (!fresh) return fresh.error();
   storage = std::move(*fresh);
   return storage.save(save);

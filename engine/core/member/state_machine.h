@@ -21,6 +21,9 @@
 // An exception from any function of the machine ends the process (no_throw.h). That includes constructors and copies,
 // also those of its four types. To reject a command, return an error from check(), or an Outcome that says so.
 //
+// A member stops at a committed command for which decode() returns an error. To skip one, return a command that does
+// nothing. Give snapshots a version, and let load() refuse a newer one.
+//
 // Parts and sizes of snapshots:
 //   - save() passes its bytes to the sink in order, in parts of any size. Parts of about base::kPartBytes (1 MiB) keep
 //     little in memory. If the sink returns an error, save() returns that error; it may be called again.
@@ -41,7 +44,8 @@
 //   std::optional<Last<Outcome>> last_of(std::uint64_t client) const     the client's last command and its outcome
 //
 // A command with a session may come twice, because the client or a member (Options::propose_again) repeated it. The
-// second time, apply() must change nothing and return the first outcome.
+// second time, apply() must change nothing and return the first outcome. encode() must give both the same bytes,
+// because the member tells a repetition from another client's command by them (session_guard.h).
 
 #include <concepts>
 #include <cstdint>

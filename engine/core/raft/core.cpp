@@ -40,7 +40,8 @@ Refusal Core::on_stale_term(const Message& message) {
     Message& reply = send(MessageType::MsgAppResp, message.from);
     reply.reject = true;
     // etcd's own reply only carries the term.
-    if (uses(DialectOption::IgnoreStaleRequests) && !config_.answer_older_leaders) reply.reject = false;
+    if (uses(DialectOption::IgnoreStaleRequests) && !config_.fixes.has("answer_older_leaders"))
+      reply.reject = false;
   }
   report(&Reporter::stale_message, message, replies);
   update_election_timer(message, {.from_current_leader = false});  // only a changed rule resets it
@@ -55,7 +56,8 @@ bool Core::replies_to_stale(const Message& message) const {
     return ask(&Rules::rejects_stale_candidate, message, !always && will_ask(message));
   if (!kLeaderRequests.contains(message.type)) return false;
   // With PreVote or a lease, no RequestVote would ever tell the old leader.
-  const bool tells_leader = config_.answer_older_leaders || config_.check_quorum || config_.pre_vote;
+  const bool tells_leader =
+      config_.fixes.has("answer_older_leaders") || config_.check_quorum || config_.pre_vote;
   return always || (tells_leader && message.type != MessageType::MsgSnap);
 }
 

@@ -80,6 +80,7 @@ class Core {
   void set_incarnation(Epoch incarnation) {
     config_.incarnation = config_.fixes.has("incarnations") ? incarnation : Epoch();
   }
+  void set_vote_floor(EntryId last) { vote_floor_ = last; }
   [[gnu::cold, gnu::noinline]] bool is_for_predecessor(const Message& message) const;
   void rebind(const Storage& storage, Observer* observer);
   void set_hook(std::shared_ptr<const RuleHook> hook) {
@@ -113,6 +114,9 @@ class Core {
   bool has_lease() const;
   // Ticks until the lease ends, unless a quorum renews it; 0 without a lease.
   int lease_ticks_left() const;
+  // Whether the lease of another member may rely on this one not to vote, even for itself.
+  bool guards_lease() const;
+  bool is_changing_members() const { return is_leaving() || pending_conf_index_ > log_.applied(); }
   // What sticks_with_leader() would answer, without a report.
   bool is_held_off(const Message& message) const;
   const ReadOnly& read_only() const { return read_only_; }
@@ -303,6 +307,7 @@ class Core {
   bool has_unfinished_change() const;
   Refusal check_candidacy();
   bool promotable() const;
+  bool is_below_floor() const;
   void commit_superseded_changes();
   bool will_ask(const Message& request) const;
   void tell_committed(Message& message) const;
@@ -314,7 +319,7 @@ class Core {
   bool is_of_earlier_stay(const Message& reply, const Progress& peer) const;
 
   // State beyond Figure 2.
-  bool is_joining_ = false;  // outside its own configuration, with Config::join_caught_up
+  bool is_joining_ = false;  // outside its own configuration, with the fix "join_caught_up"
   NodeId leader_;
   NodeId lead_transferee_;
   bool has_given_way_ = false;  // sent MsgTimeoutNow in this term; the receiver may still campaign
@@ -325,6 +330,7 @@ class Core {
   Index join_at_;        // while is_joining_: the commit index to reach first; 0 if no leader has named one
   Epoch epoch_;          // of the configuration in force; 0 without the fix "incarnations"
   Epoch leaders_epoch_;  // the newest that a leader has sent
+  EntryId vote_floor_;   // see RawNode::set_vote_floor()
   bool has_durable_term_ = false;
   Index durable_commit_;
   // Only with altered rules: see BugSwitches::note_deletion().

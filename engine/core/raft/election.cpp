@@ -23,7 +23,8 @@ Refusal Core::on_request_vote(const Message& request) {
 
 // etcd grants no vote in a term that has a leader. That saves a disk write.
 Voter Core::as_voter() const {
-  return {term_, vote_, log_.last_id(), leader_ != kNone && uses(DialectOption::LeaderBlocksVotes)};
+  const EntryId last = is_below_floor() ? vote_floor_ : log_.last_id();
+  return {term_, vote_, last, leader_ != kNone && uses(DialectOption::LeaderBlocksVotes)};
 }
 
 void Core::reply_to_vote(const Message& request, bool granted) {

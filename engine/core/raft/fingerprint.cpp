@@ -44,6 +44,7 @@ void Core::add_to(base::Hasher& hasher) const {
   hasher.add(epoch_.value(), newest_epoch().value());
   hasher.add(std::max(durable_commit_, log_.applied()).value());
   if (first_deleted_ != Index(kNoLimit)) hasher.add(first_deleted_.value(), deletions_);
+  if (is_below_floor()) hasher.add(vote_floor_.term.value(), vote_floor_.index.value());
   read_only_.add_to(hasher);
 
   hasher.add(log_.first_index().value(), log_.tail().offset().value());

@@ -22,7 +22,7 @@ void Core::broadcast_heartbeat(std::uint64_t round) {
     Message& heartbeat = send(MessageType::MsgHeartbeat, peer.id);
     heartbeat.commit = peer.sent_commit = ask(&Rules::heartbeat_commit, peer, log_.committed());
     // A joiner must know how far it has to catch up.
-    if (config_.join_caught_up && heartbeat.commit < log_.committed())
+    if (config_.fixes.has("join_caught_up") && heartbeat.commit < log_.committed())
       heartbeat.reject_hint = log_.committed();
     heartbeat.context = round;
   }

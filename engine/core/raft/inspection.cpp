@@ -28,6 +28,8 @@ std::vector<std::pair<NodeId, std::uint64_t>> unconfirmed_forwarded_reads(const 
 
 int lease_ticks_left(const RawNode& node) { return node.core().lease_ticks_left(); }
 
+bool is_changing_members(const RawNode& node) { return node.core().is_changing_members(); }
+
 ElectionTimer election_timer(const RawNode& node) {
   const Core& core = node.core();
   return {core.timer_starts(),

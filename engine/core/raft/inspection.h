@@ -23,6 +23,8 @@ std::vector<std::pair<NodeId, std::uint64_t>> unconfirmed_forwarded_reads(const 
 
 // Ticks until the leader's lease ends, unless a quorum renews it. Returns 0 if there is no lease.
 int lease_ticks_left(const RawNode& node);
+// Whether a leader may have a membership change that is not applied yet, or has lost its vote in one.
+bool is_changing_members(const RawNode& node);
 
 // For a caller that makes timeouts exact. tick() counts a whole tick however late in it the timer has started. So note
 // how late that was, and delay the last tick by as much.

@@ -28,6 +28,12 @@ bool Core::leader_may_be_alive(const Message& request) const {
   return request.term == term_ && vote_holdoff_ticks_ > 0 && config_.fixes.has("keep_lease_promise");
 }
 
+// A sole voter need not wait after a restart, because no lease counts while its leader leaves (is_changing_members).
+bool Core::guards_lease() const {
+  if (!config_.wait_after_restart || role_ != Role::Follower) return false;
+  return hears_leader() || (vote_holdoff_ticks_ > 0 && !is_sole_voter());
+}
+
 // Any message can bring a higher term, such as a late rejection of a pre-vote. The leader knows nothing of it, and
 // still relies on this member.
 void Core::keep_lease_promise(const Message& message) {

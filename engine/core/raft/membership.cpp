@@ -71,13 +71,13 @@ void Core::switch_to(Configured configured, Index at) {
   report(&Reporter::configuration_changed, before);
 
   const Progress* self = tracker_.find(id());
-  is_joining_ = self == nullptr && config_.join_caught_up;
+  is_joining_ = self == nullptr && config_.fixes.has("join_caught_up");
   farewell_ = Index();
   if (role_ != Role::Leader) return;
   if (self == nullptr || self->is_learner) {
     // A leader that was removed or demoted may lead until others can replace it, or step down now (dissertation
     // §4.2.2).
-    if (config_.see_successors_through) return begin_to_leave();
+    if (config_.fixes.has("see_successors_through")) return begin_to_leave();
     if (config_.step_down_on_removal) leave();
     return;
   }
@@ -171,7 +171,7 @@ Refusal Core::check_candidacy() {
 
 bool Core::promotable() const {
   const Progress* self = tracker_.find(id());
-  const bool is_predecessor = epoch_ < config_.incarnation;
+  const bool is_predecessor = epoch_ < config_.incarnation || is_below_floor();
   return self != nullptr && !self->is_learner && !is_predecessor && !log_.tail().has_snapshot();
 }
 
@@ -180,7 +180,7 @@ bool Core::promotable() const {
 // back (commit_while_joining), and a crash can come between storing the two. The member could then be elected in a
 // configuration that no longer overlaps the newest one.
 void Core::commit_superseded_changes() {
-  const bool is_as_etcd = !config_.join_caught_up && !config_.fixes.has("incarnations");
+  const bool is_as_etcd = !config_.fixes.has("join_caught_up") && !config_.fixes.has("incarnations");
   if (is_as_etcd || config_.disable_conf_change_validation) return;
   const std::vector<Index> changes = conf_changes(log_.committed(), log_.last_index());
   if (changes.size() < 2) return;
@@ -192,12 +192,12 @@ void Core::commit_superseded_changes() {
 // Whether a candidate will learn this member's term from its vote requests. With an outdated configuration they may not
 // reach the candidate, and two members that need each other's votes could keep raising their terms forever.
 bool Core::will_ask(const Message& request) const {
-  if (!config_.see_successors_through) return true;  // etcd assumes it
+  if (!config_.fixes.has("see_successors_through")) return true;  // etcd assumes it
   return promotable() && tracker_.config.voters.contains(request.from) && request.epoch <= epoch_;
 }
 
 void Core::tell_committed(Message& message) const {
-  if (!config_.see_successors_through) return;
+  if (!config_.fixes.has("see_successors_through")) return;
   message.commit = log_.committed();
   message.commit_term = log_.term_or_zero(message.commit);
 }
@@ -219,6 +219,11 @@ void Core::hear_committed(const Message& message) {
 }
 
 // New members, and new machines with an old id.
+
+// Whether its log may still lack entries that a predecessor has acknowledged.
+bool Core::is_below_floor() const {
+  return !vote_floor_.index.is_zero() && !Rules::is_up_to_date(log_.last_id(), vote_floor_);
+}
 
 // Only a leader knows how far a joiner has to catch up, so a joiner waits for one if it can. But there may never be one
 // if a candidate needs its vote and has an older log: the joiner rejects it, and so has to campaign itself. If its id
@@ -257,7 +262,7 @@ Index Core::commit_while_joining(const Message& request) {
 
 // Whether the request was sent before the member was removed and added again.
 bool Core::is_of_earlier_stay(const Message& reply, const Progress& peer) const {
-  return config_.number_stays && reply.context > kNeedsNoAnswer &&
+  return config_.fixes.has("number_stays") && reply.context > kNeedsNoAnswer &&
          (reply.context - peer.stay) % Progress::kSetback != 0;
 }
 

@@ -25,10 +25,11 @@ constexpr MessageTypes kTravel{
     MessageType::MsgVote,       MessageType::MsgVoteResp,      MessageType::MsgSnap,
     MessageType::MsgHeartbeat,  MessageType::MsgHeartbeatResp, MessageType::MsgTransferLeader,
     MessageType::MsgTimeoutNow, MessageType::MsgReadIndex,     MessageType::MsgReadIndexResp,
-    MessageType::MsgPreVote,    MessageType::MsgPreVoteResp};
+    MessageType::MsgPreVote,    MessageType::MsgPreVoteResp,   MessageType::MsgAdmission};
 
-// Requests that members forward for clients, which have no term.
-constexpr MessageTypes kWithoutTerm{MessageType::MsgProp, MessageType::MsgReadIndex};
+// Requests that members forward for clients have no term, and a new member has none yet.
+constexpr MessageTypes kWithoutTerm{MessageType::MsgProp, MessageType::MsgReadIndex,
+                                    MessageType::MsgAdmission};
 
 const char* mistake_in_append(const Message& message) {
   Index next = message.index + 1;
@@ -72,6 +73,23 @@ void put(std::string& out, const std::vector<NodeId>& members) {
 void put(std::string& out, std::string_view bytes) {
   put(out, bytes.size());
   out += bytes;
+}
+
+void put(std::string& out, const Snapshot& snapshot) {
+  put(out, snapshot.index.value());
+  put(out, snapshot.term.value());
+  const ConfState& conf = snapshot.conf_state;
+  for (const auto* members : {&conf.voters, &conf.learners, &conf.voters_outgoing, &conf.learners_next}) {
+    put(out, *members);
+  }
+  out += static_cast<char>(conf.auto_leave ? 1 : 0);
+  put(out, conf.addresses.size());
+  for (const Address& address : conf.addresses) {
+    put(out, address.node.value());
+    put(out, address.text);
+  }
+  put(out, snapshot.stored_bytes);
+  put(out, snapshot.data.view());
 }
 
 // After the first error, all reads return 0, and expected() says what was missing.
@@ -161,6 +179,16 @@ std::shared_ptr<const Snapshot> read_snapshot(MessageReader& in) {
   return snapshot;
 }
 
+// Skips whatever follows the fields that it knows.
+void read_extension(MessageReader& in, Message& message) {
+  const std::size_t size = in.count(std::numeric_limits<std::uint32_t>::max(), "an extension");
+  const std::size_t end = in.at() + size;
+  if (in.at() < end) message.cluster = in.number("a cluster");
+  if (in.at() < end) message.lease_us = static_cast<std::uint32_t>(in.number("a lease"));
+  if (in.at() > end) in.fail("an extension of whole fields");
+  while (in.at() < end && in.expected() == nullptr) in.byte("an extension");
+}
+
 }  // namespace
 
 const char* mistake_in(const Message& message) {
@@ -187,7 +215,8 @@ void encode(const Message& message, std::string& out) {
   out += static_cast<char>(kMessageVersion);
   out += static_cast<char>(message.type);
   out += static_cast<char>((message.reject ? kReject : 0) | (has_snapshot ? kHasSnapshot : 0) |
-                           (message.heartbeat ? kIsHeartbeat : 0) | (message.round != 0 ? kHasRound : 0));
+                           (message.heartbeat ? kIsHeartbeat : 0) | (message.round != 0 ? kHasRound : 0) |
+                           (message.cluster != 0 ? kHasExtension : 0));
   const auto or_epoch = [&](Index Message::*field) {
     return field == place_of_epoch(message.type) ? message.epoch.value() : (message.*field).value();
   };
@@ -203,22 +232,11 @@ void encode(const Message& message, std::string& out) {
     put(out, entry.data.view());
   }
   if (message.round != 0) put(out, message.round);
-  if (!has_snapshot) return;
-  const Snapshot& snapshot = *message.snapshot;
-  put(out, snapshot.index.value());
-  put(out, snapshot.term.value());
-  const ConfState& conf = snapshot.conf_state;
-  for (const auto* members : {&conf.voters, &conf.learners, &conf.voters_outgoing, &conf.learners_next}) {
-    put(out, *members);
-  }
-  out += static_cast<char>(conf.auto_leave ? 1 : 0);
-  put(out, conf.addresses.size());
-  for (const Address& address : conf.addresses) {
-    put(out, address.node.value());
-    put(out, address.text);
-  }
-  put(out, snapshot.stored_bytes);
-  put(out, snapshot.data.view());
+  if (has_snapshot) put(out, *message.snapshot);
+  if (message.cluster == 0) return;
+  put(out, varint_size(message.cluster) + varint_size(message.lease_us));
+  put(out, message.cluster);
+  put(out, message.lease_us);
 }
 
 base::Bytes encode(const Message& message) {
@@ -237,7 +255,7 @@ base::Result<Message> decode_message(const base::Bytes& bytes) {
   Message message;
   const std::uint8_t type = in.byte("a type");
   message.type = static_cast<MessageType>(type);
-  if (type > static_cast<std::uint8_t>(MessageType::MsgForgetLeader) || !kTravel.contains(message.type)) {
+  if (type > static_cast<std::uint8_t>(MessageType::MsgAdmission) || !kTravel.contains(message.type)) {
     in.fail("a type that members send");
     message.type = {};  // sets of types have no bit for other values
   }
@@ -266,7 +284,7 @@ base::Result<Message> decode_message(const base::Bytes& bytes) {
   message.entries = read_entries(in, follow ? std::optional(message.index) : std::nullopt);
   if ((flags & kHasRound) != 0) message.round = in.number("a round");
   if ((flags & kHasSnapshot) != 0) message.snapshot = read_snapshot(in);
-  if ((flags & kHasExtension) != 0) in.bytes("an extension");
+  if ((flags & kHasExtension) != 0) read_extension(in, message);
   if (!in.at_end()) in.fail("nothing more");
   if (in.expected() == nullptr) {
     if (const char* expected = mistake_in(message); expected != nullptr) in.fail(expected);

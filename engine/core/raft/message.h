@@ -7,11 +7,11 @@
 // the entries of an append follow `index`. The round and a snapshot come last, if the flags announce them. Only the
 // paper's dialect sets the flags for a heartbeat and a round.
 //
-// With flag 16, an extension follows at the end: its size, and that many bytes. This release writes none, and skips
-// any. So a later one can add a field without breaking a rolling upgrade.
+// With flag 16, an extension follows at the end: its size, and that many bytes. They begin with the numbers `cluster`
+// and `lease_us`. A reader skips the rest, so a later release can add a field without breaking a rolling upgrade.
 //
-// The epoch takes the place of a number that its type of message does not use, and that older releases ignore: `index`
-// in a heartbeat, otherwise `reject_hint`.
+// The epoch takes the place of a number that its type of message does not use: `index` in a heartbeat, otherwise
+// `reject_hint`.
 //
 // Two transports exchange their kMessageVersion when they connect, and both write the lower one.
 

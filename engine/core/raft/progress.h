@@ -60,11 +60,11 @@ struct Progress {
   Index pending_snapshot{};  // in Snapshot: the index of the snapshot that was sent
   Index added_at;  // the entry that added it, if the caller named one; older snapshots mean another machine
   std::uint64_t heard = 0;  // number of the newest heartbeat that it answered (read_only.h)
-  // With Config::number_stays: the number of this stay in the configuration, unique within the leader's term, and the
+  // With the fix "number_stays": the number of this stay in the configuration, unique within the leader's term, and the
   // newest heartbeat before it. Members of older releases do not repeat the number of their stay.
   std::uint64_t stay = 0;
   std::uint64_t heartbeat_before = 0;
-  // With Config::number_setbacks: how often a rejection has ended Replicate. It wraps.
+  // With the fix "number_setbacks": how often a rejection has ended Replicate. It wraps.
   std::uint16_t setbacks = 0;
   bool recent_active = false;  // heard from since the last quorum check
   bool flow_paused = false;    // send no appends until it answers, only heartbeats

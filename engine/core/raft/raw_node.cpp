@@ -61,6 +61,16 @@ const char* describe(Refusal refusal) {
       "it was meant for an earlier machine with this id",
       "the configuration has changed since this change was proposed",
       "it is not the leader",
+      "it is from a member of another cluster",
+      "it is addressed to another member",
+      "this member is new, and the others have not admitted it yet",
+      "more than half of the voters would be new or silent; add new members as learners first",
+      "this member has stopped",
+      "this client has used this sequence number for another command; draw client ids at random",
+      "this client has used a higher sequence number, so only an earlier attempt can have taken effect",
+      "the session may have expired, so only an earlier attempt can have taken effect; give each new "
+      "command `since`, an index that was applied before its first attempt",
+      "this client has used this sequence number, but this member cannot tell for which command; ask another",
   };
   return kTexts.at(static_cast<std::size_t>(refusal));
 }
@@ -150,7 +160,9 @@ base::Status RawNode::bootstrap(const std::vector<NodeId>& peers) {
 
 bool RawNode::tick() { return raft_->tick(); }
 
-Refusal RawNode::campaign() { return raft_->step({.type = MessageType::MsgHup, .from = id()}); }
+Refusal RawNode::campaign() { return raft_->guards_lease() ? Refusal::LeaderLease : time_out(); }
+
+Refusal RawNode::time_out() { return raft_->step({.type = MessageType::MsgHup, .from = id()}); }
 
 Refusal RawNode::propose(base::Bytes data) { return raft_->propose({&data, 1}); }
 
@@ -194,6 +206,7 @@ Index RawNode::added_at(NodeId peer) const {
 Epoch RawNode::epoch() const { return raft_->newest_epoch(); }
 Epoch RawNode::incarnation() const { return raft_->config().incarnation; }
 void RawNode::set_incarnation(Epoch incarnation) { raft_->set_incarnation(incarnation); }
+void RawNode::set_vote_floor(EntryId last) { raft_->set_vote_floor(last); }
 Epoch RawNode::incarnation_for(NodeId peer) const {
   const Progress* progress = raft_->tracker().find(peer);
   if (progress == nullptr) return raft_->epoch();
@@ -202,7 +215,7 @@ Epoch RawNode::incarnation_for(NodeId peer) const {
 
 Refusal RawNode::step(const Message& message) {
   if (is_storage_thread(message.from)) return raft_->step(message);
-  if (is_local(message.type)) [[unlikely]]
+  if (is_local(message.type) || message.type == MessageType::MsgAdmission) [[unlikely]]
     return Refusal::UnknownPeer;
   if (mistake_in(message) != nullptr) [[unlikely]] {
     raft_->ignore(message, Refusal::Malformed);
@@ -308,7 +321,7 @@ void RawNode::ready(Ready& ready) {
   // change could need the vote of a member that has left.
   const bool syncs_commit = async ? hold_back_change(ready)
                                   : changes_configuration(ready.committed_entries) &&
-                                        (raft_->config().see_successors_through ||
+                                        (raft_->config().fixes.has("see_successors_through") ||
                                          raft_->config().fixes.has("sync_before_change"));
   if (syncs_commit) [[unlikely]] {
     ready.must_sync = true;

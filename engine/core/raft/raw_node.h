@@ -76,45 +76,18 @@ struct Config {
   bool announce_commits = true;
   bool disable_proposal_forwarding = false;
   bool disable_conf_change_validation = false;
-  // Let a leader that was removed or demoted keep leading until a majority of the new voters knows that the change is
-  // committed, and then hand over. Votes also tell what is committed. Without both, healthy members could wait
-  // forever for the vote of a member that has left. False: as in etcd, such a leader steps down at once with
-  // step_down_on_removal, and otherwise not at all.
-  bool see_successors_through = true;
+  // Without the fix "see_successors_through": a removed or demoted leader steps down at once, instead of not at all.
   bool step_down_on_removal = false;
-  // Answer the leader of an older term, so that it steps down (Figure 2, AppendEntries, rule 1). False: as in etcd,
-  // only with check_quorum or pre_vote. Otherwise the next vote request tells the leader, but a learner never sends
-  // one.
-  bool answer_older_leaders = true;
-  // Number each stay of a member in the configuration, and ignore answers to appends of an earlier stay. False: as in
-  // etcd, a late answer can make the leader believe that a new member has the entries of a removed one with the same id
-  // (etcd-io/raft 349).
-  bool number_stays = true;
-  // If a follower rejects an entry that it had confirmed, ask again after its next heartbeat. False: as in etcd, ask at
-  // once, which never ends if the follower has lost its log.
-  bool patient_probes = true;
-  // After a rejection, answers to earlier appends neither end the probing nor begin it again. Needs number_stays.
-  // False: as in etcd, late answers do both, and each time the whole window is sent again. On links that reorder, that
-  // floods the network.
-  bool number_setbacks = true;
-  // A member outside its own configuration commits nothing until it has caught up with its leader. False: as in etcd, a
-  // new machine with an old id applies the old configurations one by one, and can elect itself in one of them.
-  bool join_caught_up = true;
-  // Reads that wait for the leader's first commit are kept once, however often they are asked, and share one round of
-  // heartbeats. False: as in etcd, each copy is kept and gets a round, so a long wait ends in a burst.
-  bool merge_held_reads = true;
   std::uint64_t seed = 0;  // for the randomised election timeout
   Bugs bugs{};             // deliberate mistakes for lessons and tests
   // The longest election timeout, inclusive; >= election_ticks. 0: 2 * election_ticks - 1, as in etcd.
   int election_max_ticks = 0;
-  // Only replays of older behaviour, and tests, want fewer. Fixes() is etcd's behaviour.
+  // Only comparisons and replays want fewer. Fixes() is etcd's behaviour.
   Fixes fixes = Fixes::all();
   // For a new machine with an id that was used before: the highest RawNode::incarnation_for() of the other members.
   // Give the same value at each restart. The machine then neither helps a member that still counts on its predecessor,
   // nor takes that one's place. 0: the id is new.
   Epoch incarnation{};
-  // Internal: the fixes that the flags above were last set from. Where `fixes` differs, it overrides the flag.
-  Fixes fixes_in_flags = Fixes::all();
   // Dialect::paper() follows Figure 2. Its options win over announce_commits and disable_proposal_forwarding.
   Dialect dialect = Dialect::etcd();
   // A new leader appends an empty entry, to learn what is committed (§8). False: as in Figure 2, it appends none,
@@ -125,11 +98,10 @@ struct Config {
 
   // The settings that most programs want.
   static Config recommended(NodeId id = {});
-  // Turns exactly these fixes on, including those that have a flag above.
-  void use_fixes(Fixes chosen);
-  // Updates the flags after an assignment to `fixes`. The core does this with its own copy.
-  void update_flags();
 };
+
+// Returns an error if the configuration cannot work. It names the field and the reason.
+base::Status check(const Config& config);
 
 enum class Refusal : std::uint8_t {
   None,
@@ -162,6 +134,16 @@ enum class Refusal : std::uint8_t {
   OtherIncarnation,    // the message was meant for an earlier machine with this id
   ConfChangeOutdated,  // a forwarded change that was proposed before the last change took effect
   NotLeader,           // without DialectOption::ForwardRequests: ask RawNode::leader() instead
+  // Only a member::BasicMember gives these.
+  OtherCluster,       // a message from a member of another cluster
+  OtherMember,        // a message for another member
+  NotAdmitted,        // this member is new, and the others have not admitted it yet
+  TooManyNewVoters,   // a change that leaves too few voters who could admit the new ones
+  Stopped,            // after a disk error, or at an entry that cannot be decoded
+  SequenceInUse,      // the session has applied another command with this sequence number
+  SequencePassed,     // the session has applied a later command
+  SessionExpired,     // the command may have been applied before its session expired
+  SessionUnverified,  // a snapshot has applied this sequence number, but does not say with which command
 };
 const char* describe(Refusal refusal);
 
@@ -362,8 +344,8 @@ using Raft = Core;  // the name for use by programs
 
 class RawNode {
  public:
-  // Returns an error if the configuration cannot work. It names the field and the reason. `storage` must outlive the
-  // node (or be replaced by rebind()); `observer` may be null.
+  // Fails if check() refuses the configuration. `storage` must outlive the node (or be replaced by rebind());
+  // `observer` may be null.
   static base::Result<RawNode> create(const Config& config, const Storage& storage,
                                       Observer* observer = nullptr);
   RawNode(const RawNode& other);
@@ -382,8 +364,8 @@ class RawNode {
 
   // Returns false if nothing happened except that the clock advanced.
   bool tick();
-  // Starts an election now, even if there is a leader. That leader's lease may then no longer hold. Use
-  // transfer_leadership() to hand over leadership.
+  // Starts an election now. With Config::wait_after_restart, it is refused as LeaderLease while a leader's lease may
+  // rely on this member. Use transfer_leadership() to hand over leadership.
   Refusal campaign();
   Refusal propose(base::Bytes data);
   // Proposes several entries as one message. They are accepted or refused together. A follower forwards at most
@@ -411,6 +393,9 @@ class RawNode {
   // Config::incarnation. A machine that starts before its predecessor is removed takes kAwaitsRemoval until then.
   Epoch incarnation() const;
   void set_incarnation(Epoch incarnation);
+  // For a new machine whose predecessor may have acknowledged entries up to `last`. Until its own log is as up to date,
+  // it votes as if it had them, and does not campaign.
+  void set_vote_floor(EntryId last);
   // Handles a message from a peer or a storage thread. Peers may send anything: messages that no correct member sends
   // are refused.
   Refusal step(const Message& message);
@@ -455,6 +440,8 @@ class RawNode {
   // of an election timeout has passed. REQUIRES: !has_ready().
   std::uint64_t fingerprint() const;
 
+  // For tests and teaching: starts an election as if the clock had jumped, even if that breaks a leader's lease.
+  Refusal time_out();
   // For tests and teaching: sets the number of ticks until the next election timeout.
   void set_randomized_election_timeout(int ticks);
   // The core, for tests of the algorithm itself.

@@ -13,7 +13,7 @@ Refusal Core::on_read_index(const Message& request) {
     start_read(read);
     return Refusal::None;
   }
-  read_only_.hold(read, config_.merge_held_reads);
+  read_only_.hold(read, config_.fixes.has("merge_held_reads"));
   if (!config_.no_op_entry && ask(&Rules::read_needs_no_op, log_.last_id().term, term_)) {
     report(&Reporter::no_op, true);
     append_no_op();
@@ -25,7 +25,7 @@ Refusal Core::on_read_index(const Message& request) {
 void Core::release_held_reads() {
   if (!read_only_.holds() || commit_term() != term_) return;
   for (const ReadOnly::Round& held : read_only_.take_held())
-    start_read(held.read, !config_.merge_held_reads);
+    start_read(held.read, !config_.fixes.has("merge_held_reads"));
   if (round_due_ && !config_.batch_appends) broadcast_heartbeat(read_only_.last());
 }
 
@@ -52,7 +52,7 @@ bool Core::is_sole_voter() const {
 void Core::note_heard(Progress& peer, std::uint64_t number) {
   if (number == 0 || number > read_only_.last()) return;  // no heartbeat had this number
   // A member that was replaced since has forgotten what its predecessor had promised.
-  if (config_.number_stays && number <= peer.heartbeat_before) return;
+  if (config_.fixes.has("number_stays") && number <= peer.heartbeat_before) return;
   peer.heard = std::max(peer.heard, number);
   if (!read_only_.empty()) answer_confirmed_reads();
 }

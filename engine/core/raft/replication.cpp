@@ -48,7 +48,7 @@ void Core::reject_append(const Message& request) {
 Message& Core::reply_to_append(const Message& request, Index index) {
   Message& reply = send(MessageType::MsgAppResp, request.from);
   reply.index = index;
-  if (config_.number_stays) reply.context = request.context;  // see send_append()
+  if (config_.fixes.has("number_stays")) reply.context = request.context;  // see send_append()
   reply.round = request.round;
   reply.heartbeat = request.heartbeat;
   return reply;
@@ -133,7 +133,7 @@ Message& Core::send_append(const Progress& peer, EntryId prev) {
   request.log_term = prev.term;       // prevLogTerm
   request.commit = log_.committed();  // leaderCommit
   // The reply repeats this stamp, by which the leader recognises an outdated one.
-  if (config_.number_stays) request.context = peer.stamp();
+  if (config_.fixes.has("number_stays")) request.context = peer.stamp();
   return request;
 }
 
@@ -238,12 +238,12 @@ bool Core::raise_pipelined(const Message& reply, Progress& peer) {
 bool Core::lower_pipelined(const Message& rejection, Progress& peer) {
   if (is_expected(rejection, peer)) return false;
   // It is late, or the follower has lost entries. Retrying at once would loop at the speed of the network.
-  if (config_.patient_probes && rejection.index <= peer.match) return false;
+  if (config_.fixes.has("patient_probes") && rejection.index <= peer.match) return false;
   const Index next = ask(&Rules::next_index, rejection, log_, uses(DialectOption::FastBacktracking));
   if (!peer.maybe_decrease(rejection.index, next - 1)) return false;
   if (peer.state == ProgressState::Replicate) {
     peer.become_probe();
-    if (config_.number_setbacks) ++peer.setbacks;
+    if (config_.fixes.has("number_setbacks")) ++peer.setbacks;
   }
   return true;
 }
@@ -289,8 +289,8 @@ bool Core::is_expected(const Message& rejection, const Progress& peer) const {
 
 // Whether the request was sent before the leader last went back to probing this member.
 bool Core::is_before_setback(const Message& reply, const Progress& peer) const {
-  return config_.number_setbacks && reply.context > kNeedsNoAnswer && reply.context != peer.stamp() &&
-         ask(&Rules::echoes_own_request, reply, term_);
+  return config_.fixes.has("number_setbacks") && reply.context > kNeedsNoAnswer &&
+         reply.context != peer.stamp() && ask(&Rules::echoes_own_request, reply, term_);
 }
 
 }  // namespace raftarium::raft

@@ -52,7 +52,7 @@ bool Core::maybe_send_snapshot(Progress& peer) {
   report(&Reporter::snapshot_sent, peer, *found.snapshot);
   peer.become_snapshot(found.snapshot->index);
   Message& request = send(MessageType::MsgSnap, peer.id);
-  if (config_.number_stays) request.context = peer.stamp();
+  if (config_.fixes.has("number_stays")) request.context = peer.stamp();
   request.snapshot = found.snapshot;
   return true;
 }

@@ -6,9 +6,7 @@
 
 namespace raftarium::raft {
 
-namespace {
-
-base::Status check_config(const Config& config) {
+base::Status check(const Config& config) {
   const auto refuse = [](const std::string& what) { return base::Error{"raft configuration: " + what}; };
   if (config.id == kNone) return refuse("id: expected a member from 1, got 0");
   if (is_storage_thread(config.id)) return refuse("id: this number is reserved for a storage thread");
@@ -45,8 +43,9 @@ base::Status check_config(const Config& config) {
   return {};
 }
 
+namespace {
+
 Config with_defaults(Config config) {
-  config.update_flags();
   if (config.max_committed_size_per_ready == 0) {
     config.max_committed_size_per_ready = std::max<std::uint64_t>(config.max_size_per_msg, 1);
   }
@@ -73,7 +72,7 @@ Core::Core(const Config& config, const Storage& storage, Observer* observer)
 
 base::Result<std::unique_ptr<Core>> Core::create(const Config& config, const Storage& storage,
                                                  Observer* observer) {
-  if (auto status = check_config(config); !status) return status.error();
+  if (auto status = check(config); !status) return status.error();
   if (const Index last = storage.last_index(); last > kMaxIndex) {
     return base::Error{"raft storage: expected entries up to " + std::to_string(kMaxIndex.value()) +
                        " at most, got " + std::to_string(last.value())};

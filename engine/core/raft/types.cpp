@@ -159,7 +159,8 @@ const char* describe(MessageType type) {
                                      "MsgStorageAppendResp",
                                      "MsgStorageApply",
                                      "MsgStorageApplyResp",
-                                     "MsgForgetLeader"};
+                                     "MsgForgetLeader",
+                                     "MsgAdmission"};
   return kNames.at(static_cast<std::size_t>(type));
 }
 

@@ -335,7 +335,7 @@ inline constexpr std::size_t kMaxAddressBytes = 1024;  // for each; addresses_in
 base::Bytes address_context(const std::vector<Address>& addresses);
 std::vector<Address> addresses_in(const base::Bytes& context);
 
-// Order and names are etcd's (raftpb.MessageType).
+// Order and names are etcd's (raftpb.MessageType), except for the last.
 enum class MessageType : std::uint8_t {
   MsgHup,
   MsgBeat,
@@ -361,6 +361,7 @@ enum class MessageType : std::uint8_t {
   MsgStorageApply,
   MsgStorageApplyResp,
   MsgForgetLeader,
+  MsgAdmission,  // between the members of member/admission.h; its only entry has the contents
 };
 
 // Why a vote was requested. Only a transfer may override a leader's lease (dissertation §4.2.3).
@@ -412,7 +413,7 @@ struct Message {
   Index commit{};
   NodeId vote{};
   Entries entries{};
-  // In a heartbeat with Config::join_caught_up: the leader's commit index, if it is above `commit`.
+  // In a heartbeat with the fix "join_caught_up": the leader's commit index, if it is above `commit`.
   // In a successful reply, if a hook answers Condition::MatchIndex: 1 + the number of entries in the request.
   Index reject_hint{};
   // Reads: the caller's number. Vote requests: a CampaignType. MsgApp, MsgSnap: 0, kNeedsNoAnswer or the
@@ -424,11 +425,14 @@ struct Message {
   // MsgStorageAppend, MsgStorageApply: messages to deliver once the entries are durable or applied.
   Responses responses{};
   // Requests of leaders and candidates: the sender's epoch, which votes repeat. A forwarded membership change: the
-  // epoch at its proposer's commit index. Members of older releases leave it 0.
+  // epoch at its proposer's commit index. 0: unknown.
   Epoch epoch{};
   // The next two are set only without DialectOption::SeparateHeartbeats, in a MsgApp and in its reply.
   std::uint64_t round = 0;  // number of the heartbeat, if a read or a lease needs it (read_only.h)
   bool heartbeat = false;   // the MsgApp has no entries; in the reply: and it was accepted
+  // A member::BasicMember sets the last two in all its messages. The core ignores them.
+  std::uint32_t lease_us = 0;  // the longest lease that the sender honours; 0: none
+  std::uint64_t cluster = 0;   // identifies the sender's cluster; 0: unknown
 };
 
 // The type as which a message is drawn and counted. An empty AppendEntries of the paper's dialect is a heartbeat.

@@ -79,4 +79,7 @@ class Disk {
   virtual base::Status lock() = 0;
 };
 
+// Replaces a small file atomically and durably: a crash leaves either the old or the new contents.
+base::Status replace_file(Disk& disk, const std::string& name, std::string_view contents);
+
 }  // namespace raftarium::storage

@@ -63,15 +63,19 @@ class DurableStorage : public raft::Storage {
  public:
   // Whether the disk has a member's log: then use open(), otherwise create().
   static base::Result<bool> exists(Disk& disk);
+  // Whether term and vote are repeated outside the log (vote_file.h). Without that, a lost sector can take a vote.
+  enum class VoteCopy : std::uint8_t { Keep, None };
   // Creates a member with only its first snapshot, which contains the configuration. With index 0 and term 0, the
   // log starts empty.
   static base::Result<DurableStorage> create(Disk& disk, const Identity& identity,
                                              const WalOptions& options,
-                                             std::shared_ptr<const raft::Snapshot> first);
+                                             std::shared_ptr<const raft::Snapshot> first,
+                                             VoteCopy votes = VoteCopy::Keep);
   // With LostSaves::Refuse, it fails and changes nothing where it would report OpenReport::lost_saves.
   enum class LostSaves : std::uint8_t { Report, Refuse };
   static base::Result<DurableStorage> open(Disk& disk, const Identity& identity, const WalOptions& options,
-                                           LostSaves lost = LostSaves::Report);
+                                           LostSaves lost = LostSaves::Report,
+                                           VoteCopy votes = VoteCopy::Keep);
 
   void rebind(Disk& disk) {
     disk_ = &disk;
@@ -89,7 +93,7 @@ class DurableStorage : public raft::Storage {
   SnapshotResult snapshot() const override { return memory_.snapshot(); }
 
   // Counts a start of the member, durably. Returns a number of at least `at_least` that no earlier start got, or
-  // `at_least` without a vote file (WalOptions).
+  // `at_least` without a vote file.
   base::Result<std::uint64_t> begin_life(std::uint64_t at_least = 0);
 
   // Makes one write, and one sync if must_sync. If term or vote change, makes another write and sync, of the vote file.
@@ -120,6 +124,7 @@ class DurableStorage : public raft::Storage {
   const std::optional<base::Error>& failure() const { return wal_.failure(); }
   const Identity& identity() const { return identity_; }
   const OpenReport& report() const { return report_; }
+  VoteCopy vote_copy() const { return votes_ ? VoteCopy::Keep : VoteCopy::None; }
   const Wal& wal() const { return wal_; }
   const raft::HardState& hard_state() const { return memory_.hard_state(); }
   // Whether the member is as new: in term 0, with no entries after its first snapshot.

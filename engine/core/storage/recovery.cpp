@@ -148,7 +148,8 @@ base::Result<bool> DurableStorage::exists(Disk& disk) {
 
 base::Result<DurableStorage> DurableStorage::create(Disk& disk, const Identity& identity,
                                                     const WalOptions& options,
-                                                    std::shared_ptr<const raft::Snapshot> first) {
+                                                    std::shared_ptr<const raft::Snapshot> first,
+                                                    VoteCopy votes) {
   CHECK(first != nullptr && (!first->is_empty() || first->term.is_zero()),
         "a member starts from a snapshot with its configuration");
   if (auto status = disk.lock(); !status) return status.error();
@@ -172,14 +173,15 @@ base::Result<DurableStorage> DurableStorage::create(Disk& disk, const Identity& 
   storage.memory_.apply_snapshot(std::move(first));
   storage.memory_.set_hard_state(hard_state);
   storage.report_.snapshot = mark;
-  if (!options.vote_file) return storage;
+  if (votes == VoteCopy::None) return storage;
   // Only now, so that a vote file without a log is always the rest of a lost one.
   if (auto status = storage.make_vote_file(0); !status) return status.error();
   return storage;
 }
 
 base::Result<DurableStorage> DurableStorage::open(Disk& disk, const Identity& identity,
-                                                  const WalOptions& options, LostSaves lost) {
+                                                  const WalOptions& options, LostSaves lost,
+                                                  VoteCopy votes) {
   if (auto status = disk.lock(); !status) return status.error();
   const auto names = disk.list();
   if (!names) return names.error();
@@ -221,7 +223,8 @@ base::Result<DurableStorage> DurableStorage::open(Disk& disk, const Identity& id
   storage.memory_ = found->replay.take_entries();
   storage.memory_.set_hard_state(at_least(found->replay.hard_state(), mark));
   storage.report_ = std::move(report);
-  if (auto status = storage.take_votes(found->votes, options.vote_file); !status) return status.error();
+  if (auto status = storage.take_votes(found->votes, votes == VoteCopy::Keep); !status)
+    return status.error();
   return storage;
 }
 

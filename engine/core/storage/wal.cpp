@@ -158,17 +158,17 @@ void Wal::close_retired() {
 // Readers take a segment for complete once the next one has its name. So the older one must be durable first, and also
 // the beginning of the new one.
 base::Status Wal::SyncTicket::run(Disk& disk) const {
-  if (has_run) *has_run = true;
+  base::Status status;
   for (const NewSegment& segment : segments) {
-    base::Status status = disk.sync(segment.before);
+    if (status) status = disk.sync(segment.before);
     if (status) status = disk.sync(segment.file);
     if (status) status = give_final_name(disk, segment.sequence);
     if (status) status = disk.sync_directory();
-    if (!status) return status;
   }
-  base::Status status;
   if (segments.empty()) status = disk.sync(file);
   if (status && votes) status = disk.sync(*votes);
+  // A second sync proves nothing after a failed one.
+  if (receipt && receipt->value_or(base::Status())) *receipt = status;
   return status;
 }
 
@@ -182,8 +182,10 @@ void Wal::note_durable(std::uint64_t save) {
 
 base::Status Wal::finish_sync(const SyncTicket& ticket, const base::Status& result) {
   CHECK(syncing_ > 0, "a ticket is finished twice");
-  if (result && !failure_ && ticket.has_run && !*ticket.has_run)
-    return finish_sync(ticket, ticket.run(*disk_));
+  if (result && !failure_ && ticket.receipt) {
+    const base::Status actual = *ticket.receipt ? **ticket.receipt : ticket.run(*disk_);
+    if (!actual) return finish_sync(ticket, actual);
+  }
   --syncing_;
   if (result && !ticket.segments.empty()) {
     last_named_ = std::max(last_named_, ticket.segments.back().sequence);

@@ -23,9 +23,6 @@ namespace raftarium::storage {
 
 struct WalOptions {
   std::uint64_t segment_bytes = 64U << 20U;  // preallocated; a larger save makes a segment longer
-  // Whether DurableStorage repeats term and vote outside the log (vote_file.h). Only simulations that must play as they
-  // did without it turn it off.
-  bool vote_file = true;
   // Leaves the syncs of new segments and of the vote file to Wal::SyncTicket::run(), so that the thread which writes
   // does not wait for the disk.
   bool syncs_beside = false;
@@ -74,14 +71,19 @@ class Wal {
     std::uint64_t save = 0;              // this save and all before it
     std::vector<NewSegment> segments{};  // whose names are not durable yet, oldest first
     std::optional<File> votes{};         // the vote file, if term or vote have changed
-    std::shared_ptr<bool> has_run{};  // for all copies of the ticket; null without WalOptions::syncs_beside
+    // The result of run(), for all copies of the ticket. If null, finish_sync() relies on its caller.
+    using Receipt = std::optional<base::Status>;
+    std::shared_ptr<Receipt> receipt{};
     base::Status run(Disk& disk) const;
   };
   // Tickets may overlap, and run in any order, because each one does all that is not durable yet.
   SyncTicket begin_sync() {
     ++syncing_;
-    return {
-        file_, next_save_ - 1, unnamed_, {}, options_.syncs_beside ? std::make_shared<bool>() : nullptr};
+    return {file_,
+            next_save_ - 1,
+            unnamed_,
+            {},
+            options_.syncs_beside ? std::make_shared<SyncTicket::Receipt>() : nullptr};
   }
   base::Status finish_sync(const SyncTicket& ticket, const base::Status& result);
   // Syncs in one call.

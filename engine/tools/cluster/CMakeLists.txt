@@ -8,7 +8,7 @@ raftarium_module(
   SOURCES addresses.cpp client.cpp connections.cpp http_request.cpp http_text.cpp limits.cpp plan.cpp plan_text.cpp
           removals.cpp snapshot_transfers.cpp sockets.cpp
   HEADERS addresses.h client.h connections.h frames.h http_request.h http_text.h limits.h plan.h plan_text.h
-          removals.h replace_file.h snapshot_transfers.h sockets.h
+          removals.h snapshot_transfers.h sockets.h
   DEPENDS storage raft base
   EXCEPTIONS)
 target_compile_definitions(raftarium_cluster PUBLIC ASIO_STANDALONE ASIO_HAS_CO_AWAIT ASIO_HAS_STD_COROUTINE)

@@ -56,7 +56,9 @@ std::optional<raft::Message> keep_alive_for(const raft::Message& message) {
                        .to = message.to,
                        .from = message.from,
                        .term = message.term,
-                       .epoch = message.epoch};
+                       .epoch = message.epoch,
+                       .lease_us = message.lease_us,
+                       .cluster = message.cluster};
 }
 
 }  // namespace

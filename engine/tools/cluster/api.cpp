@@ -49,15 +49,16 @@ struct Parameter {
   std::string_view path;  // prefix of the path
   bool is_number;
 };
-constexpr std::array<Parameter, 9> kParameters{{{"read", "GET, HEAD", kKeys, false},
-                                                {"revision", "GET, HEAD", kKeys, true},
-                                                {"expected", "PUT, DELETE", kKeys, false},
-                                                {"version", "PUT, DELETE", kKeys, true},
-                                                {"client", "PUT, DELETE", kKeys, true},
-                                                {"sequence", "PUT, DELETE", kKeys, true},
-                                                {"id", "GET, HEAD, POST, DELETE", "/members", true},
-                                                {"learner", "POST", "/members", true},
-                                                {"to", "POST", "/transfer", true}}};
+constexpr std::array<Parameter, 10> kParameters{{{"read", "GET, HEAD", kKeys, false},
+                                                 {"revision", "GET, HEAD", kKeys, true},
+                                                 {"expected", "PUT, DELETE", kKeys, false},
+                                                 {"version", "PUT, DELETE", kKeys, true},
+                                                 {"client", "PUT, DELETE", kKeys, true},
+                                                 {"sequence", "PUT, DELETE", kKeys, true},
+                                                 {"since", "PUT, DELETE", kKeys, true},
+                                                 {"id", "GET, HEAD, POST, DELETE", "/members", true},
+                                                 {"learner", "POST", "/members", true},
+                                                 {"to", "POST", "/transfer", true}}};
 
 std::optional<std::uint64_t> number_in(const std::string& text) {
   std::uint64_t value = 0;
@@ -90,6 +91,8 @@ std::string wrong_query(const Request& request) {
   const std::uint64_t client = number(request, "client");
   if ((client == 0) != (number(request, "sequence") == 0))
     return "client and sequence: expected both, from 1 on";
+  if (client == 0 && request.query.find("since") != nullptr)
+    return "since: expected client and sequence too";
   if (client >= kOwnSessions) return "client: expected a number below 2^60";
   // The store's numbers are signed, and it takes a negative revision for the current one.
   for (const char* name : {"revision", "version"}) {
@@ -126,6 +129,7 @@ kv::Command command_of(Request& request, std::string key) {
   kv::Command command;
   command.client = number(request, "client");
   command.sequence = number(request, "sequence");
+  command.since = number(request, "since");
   const std::string* expected = request.query.find("expected");
   const std::string* version = request.query.find("version");
   const bool erases = request.method == "DELETE";
@@ -148,16 +152,21 @@ kv::Command command_of(Request& request, std::string key) {
 }
 
 Response said_of(const member::Finished& end) {
-  if (end.end != member::RequestEnd::Committed) return not_done(end.end, end.refusal);
-  if (end.outcome.refusal == kv::Refusal::SequencePassed) {
+  if (end.refusal == raft::Refusal::SequencePassed) {
     return refusal(
         412,
         "sequence: outdated, because this client has written with a higher one. This attempt had no "
         "effect, and the result of an earlier attempt is no longer known");
   }
-  // A member repeats a forwarded write, and the store no longer knows whether it has applied an earlier copy.
-  if (end.outcome.refusal == kv::Refusal::SessionExpired)
-    return not_done(member::RequestEnd::Unknown, end.refusal);
+  if (end.refusal == raft::Refusal::SequenceInUse) return refusal(412, "sequence: " + end.why);
+  if (end.refusal == raft::Refusal::SessionExpired) {
+    return refusal(504,
+                   "the result is not known, because the session may have expired. Give each new write "
+                   "?since=N, where N is `applied` from /status before its first attempt");
+  }
+  if (end.refusal == raft::Refusal::SessionUnverified)
+    return refusal(504, "the result is not known: " + end.why);
+  if (end.end != member::RequestEnd::Committed) return not_done(end.end, end.refusal);
   if (end.outcome.refusal != kv::Refusal::None) return refusal(412, kv::describe(end.outcome.refusal));
   if (!end.outcome.succeeded) return refusal(412, "the key does not have the expected value or version");
   return {200, "{\"revision\":" + std::to_string(end.outcome.revision) + "}\n"};
@@ -287,9 +296,7 @@ Response Api::members(const Request& request) const {
   }
   out += '}';
   if (const raft::NodeId id(number(request, "id")); id != raft::kNone)
-    out +=
-        ",\"roster\":1,\"incarnation\":" +  // without "roster", releases 6 and 7 take this one for release 5
-        std::to_string(server_.member().node().incarnation_for(id).value());
+    out += ",\"incarnation\":" + std::to_string(server_.member().node().incarnation_for(id).value());
   return {200, out + "}\n"};
 }
 

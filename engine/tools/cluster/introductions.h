@@ -1,7 +1,7 @@
 #pragma once
 // Carries introductions (roster.h) between members, each on a short connection of its own:
 //
-//   caller   "raftarium-from 1 ...\n", as in links.h, and "ID ADDRESS roster\n"
+//   caller   "raftarium-from 1 ...\n", as in links.h, and "ID ADDRESS\n"
 //   peer     "r"
 //   caller   a frame (frames.h) with its introduction
 //   peer     a frame with its reply, once it has recorded the introduction
@@ -18,8 +18,6 @@
 #include "cluster/roster.h"
 
 namespace cluster {
-
-inline constexpr const char* kRosterWord = "roster";
 
 // The caller's side. `lines`: its first two. Returns nullopt if there was no reply in time.
 asio::awaitable<std::optional<Introduction>> call_peer(ConnectionPool& pool, std::string address,

@@ -34,13 +34,6 @@ constexpr const char* kFrom = "raftarium-from";
 constexpr std::size_t kReadAtOnce = 64U << 10U;
 constexpr std::size_t kMaxKept = 4U << 20U;  // bytes of buffer kept for the next messages
 
-// An abortive close resets the connection, even if the process is killed. Releases 6 and 7 take an orderly close
-// without a reply for release 5, and would then send their messages unchecked.
-void set_abortive(tcp::socket& socket, bool is_abortive) {
-  asio::error_code ignored;
-  socket.set_option(tcp::socket::linger(is_abortive, 0), ignored);
-}
-
 }  // namespace
 
 // A host name has no address. Not in the anonymous namespace, because g++ warns about such types in coroutine frames.
@@ -160,8 +153,7 @@ asio::awaitable<void> Links::keep_sending(std::shared_ptr<Peer> peer) {
 asio::awaitable<std::optional<Introduction>> Links::call(raft::NodeId to, std::string address,
                                                          Introduction introduction) {
   if (address.empty() && peers_.contains(to)) address = peers_.at(to)->place;
-  const std::string lines =
-      base::text(greeting(kFrom, to), id_, ' ', plan_.find(id_.value())->raft, ' ', kRosterWord, '\n');
+  const std::string lines = base::text(greeting(kFrom, to), id_, ' ', plan_.find(id_.value())->raft, '\n');
   return call_peer(calls_, std::move(address), lines, std::move(introduction));
 }
 
@@ -215,7 +207,6 @@ asio::awaitable<void> Links::send_snapshot(raft::Message message, std::string ad
 asio::awaitable<void> Links::accept() {
   for (;;) {
     tcp::socket socket = co_await next_at(acceptor_);
-    set_abortive(socket, true);
     if (auto connection = ungreeted_.admit(socket))
       asio::co_spawn(context_, receive(std::move(connection)), asio::detached);
   }
@@ -234,7 +225,6 @@ asio::awaitable<void> Links::receive(std::unique_ptr<Connection> connection) {
     if (is_for_us(line, kFrom)) {
       co_await receive_introduction(*connection, std::move(bytes));
     } else if (is_for_us(line, kSnapshot) && owner_.takes_snapshots()) {
-      set_abortive(socket, false);
       tcp::socket greeted = std::move(socket);
       connection.reset();
       const auto message = co_await snapshots_.receive(std::move(greeted), std::move(bytes));
@@ -266,7 +256,6 @@ asio::awaitable<void> Links::receive_introduction(Connection& connection, std::s
   co_await caller.deadline.async_wait(asio::redirect_error(use_awaitable, cancelled));
   callers_.erase(number);
   if (!caller.reply) co_return;
-  set_abortive(connection.socket(), false);
   co_await write_introduction(connection, std::move(*caller.reply));
 }
 

@@ -38,7 +38,8 @@ member::Options options_of(const Node::Start& start, bool must_exist) {
   options.first = std::make_shared<const raft::Snapshot>(first_snapshot(start.plan));
   options.cluster = start.plan.cluster;
   options.must_exist = must_exist;
-  options.life = start.starts.count.value_or(0);
+  options.clock = {start.now_us, kTickUs};
+  options.needs_admission = false;  // admission.h also finds out whether this is the first start
   options.request_timeout_ticks = 100;
   options.propose_again = true;
   options.tell_entries = false;
@@ -194,7 +195,12 @@ base::Status Node::force_alone(const Start& start, std::uint64_t forced, storage
   // Unlike a start, this accepts a log that has lost its end. That erases the proof, so the file comes first.
   base::Status status = disk.lock();
   if (status && *has_log) status = file->store(disk);
-  auto member = status ? start_member(start, file->incarnation, !*has_log, disk) : status.error();
+  if (status && *has_log) {
+    const auto log = storage::DurableStorage::open(disk, {start.plan.cluster, file->self.id},
+                                                   options_of(start, true).wal);
+    if (!log) status = log.error();
+  }
+  auto member = status ? start_member(start, file->incarnation, true, disk) : status.error();
   if (!member) return member.error();
   status = member->force_alone();
   if (status) status = member->restart();
@@ -202,10 +208,9 @@ base::Status Node::force_alone(const Start& start, std::uint64_t forced, storage
   return status ? member->replace_log_by_snapshot() : status;
 }
 
-bool Node::tick(std::int64_t now_us) {
+bool Node::tick() {
   bool has_work = admission_->tick();
   if (!admission_->is_active()) return has_work;
-  lease_.tick(now_us);
   has_work = member_->tick() || has_work;
   // A machine that waits to be added, or has been removed, hears from no leader even if all is well.
   leaderless_ = member_->node().leader() == raft::kNone && admission_->is_member() ? leaderless_ + 1 : 0;
@@ -246,10 +251,9 @@ member::Ticket Node::write(kv::Command& command) {
   return ticket;
 }
 
-member::Ticket Node::read(member::ReadMode mode, const kv::Range& range, std::int64_t now_us) {
+member::Ticket Node::read(member::ReadMode mode, const kv::Range& range) {
   // A blank machine has no state of its own to show, and refuses a linearizable read.
-  if (!admission_->is_active() || (mode == member::ReadMode::Lease && !has_lease(now_us)))
-    mode = member::ReadMode::Linearizable;
+  if (!admission_->is_active()) mode = member::ReadMode::Linearizable;
   return member_->read(mode, range);
 }
 
@@ -271,7 +275,9 @@ void Node::pump(Output& output) {
   if (!admission_->is_admitted()) admission_->store_now(disk_);
   admission_->pump(addresses_, output);
   if (!admission_->granted()) return;
-  auto member = start_member(start_, *admission_->granted(), false, disk_);
+  // An earlier process may have ended between creating the log and admit().
+  const auto has_log = storage::DurableStorage::exists(disk_);
+  auto member = has_log ? start_member(start_, *admission_->granted(), *has_log, disk_) : has_log.error();
   if (!member) return admission_->stop(member.error());
   *member_ = std::move(*member);
   admission_->admit(disk_);

@@ -1,6 +1,6 @@
 #pragma once
 // Node: the library's member with every decision that the real cluster adds: its settings, the first start
-// (admission.h), sessions, when a lease holds, and forcing.
+// (admission.h), sessions for forwarded writes, and forcing.
 //
 // It has no sockets, threads, clock, random device or file system. Server (server.h) provides those to a real process,
 // and the simulation provides its own. So Node, Admission and Roster must not include Asio.
@@ -16,7 +16,6 @@
 
 #include "cluster/admission.h"
 #include "cluster/plan.h"
-#include "member/lease_clock.h"
 #include "member/member.h"
 #include "storage/memory_disk.h"
 
@@ -41,6 +40,7 @@ class Node {
     Starts starts{};
     std::uint64_t token = 0;                         // a random number, for the machine if it is new
     std::uint64_t run = 0;                           // another one, for this process
+    std::function<std::int64_t()> now_us{};          // see member::Options::clock
     std::function<void(member::Options&)> adjust{};  // lets a simulation scale the sizes down
   };
   using Output = Admission::Output;
@@ -59,8 +59,8 @@ class Node {
   Admission& admission() { return *admission_; }
   const Admission& admission() const { return *admission_; }
 
-  // Call at least kTickUs after the last call. Returns false if there is no new work for pump().
-  bool tick(std::int64_t now_us);
+  // Call every kTickUs. Returns false if there is no new work for pump().
+  bool tick();
   void step(const raft::Message& message) {
     if (admission_->is_active()) member_->step(message);
   }
@@ -69,8 +69,7 @@ class Node {
   // Any member accepts writes and reads. Their results come from pump(), among those of its own reads.
   // Gives `command` a session if it has to be forwarded.
   member::Ticket write(kv::Command& command);
-  member::Ticket read(member::ReadMode mode, const kv::Range& range, std::int64_t now_us);
-  bool has_lease(std::int64_t now_us) const { return lease_.holds(member_->node(), now_us); }
+  member::Ticket read(member::ReadMode mode, const kv::Range& range);
   // Hands leadership over to a voter whose log is longer than `least`. Returns false if there is none.
   bool hand_over(raft::Index least);
   // REQUIRES: `output` is empty, except for what Member::finish_snapshot() has added.
@@ -102,9 +101,7 @@ class Node {
   storage::MemoryDisk blank_disk_;  // so that a machine which is refused leaves no log behind
   std::optional<member::Member> member_;
   std::optional<Admission> admission_;
-  member::LeaseClock lease_{kElectionTicks, kTickUs};
-  // A write in a session that any earlier process has used would be acknowledged as a repetition, and dropped. A random
-  // start prevents that.
+  // A write in a session that any earlier process has used would be refused. A random start prevents that.
   std::uint64_t last_session_;
   std::vector<Session> idle_;                         // sessions without a write in progress
   std::unordered_map<member::Ticket, Session> busy_;  // the others

@@ -12,7 +12,6 @@
 #include "base/text.h"
 #include "cluster/addresses.h"
 #include "cluster/plan_text.h"
-#include "cluster/replace_file.h"
 #include "cluster/sockets.h"
 #include "storage/posix_disk.h"
 

@@ -8,7 +8,6 @@
 #include "base/codec.h"
 #include "base/crc32c.h"
 #include "base/text.h"
-#include "cluster/replace_file.h"
 
 namespace cluster {
 

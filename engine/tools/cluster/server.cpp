@@ -37,7 +37,7 @@ std::int64_t now_us() {
 Node::Start start_of(const Plan& plan, std::uint64_t id) {
   std::random_device device;
   std::uniform_int_distribution<std::uint64_t> random;
-  return {plan, id, starts_of(plan, id), random(device), random(device)};
+  return {plan, id, starts_of(plan, id), random(device), random(device), now_us};
 }
 
 // Returns 0 if the file is missing, and nullopt after any other error. A new segment has a temporary name until the
@@ -154,7 +154,7 @@ asio::awaitable<void> Server::keep_time() {
     }
     Admission& admission = node_->admission();
     if (!admission.is_admitted() && starts_of(plan_, id_.value()).count == 0U) admission.skip_wait();
-    if (node_->tick(now_us())) wake();
+    if (node_->tick()) wake();
     if (tick >= kSilentTicks || admission.is_admitted()) print_problem();
     if (tick % kElectionTicks == 0) note_removals();
     check_folder();
@@ -341,7 +341,7 @@ asio::awaitable<member::Finished> Server::write(kv::Command command) {
 }
 
 asio::awaitable<member::Answer> Server::read(member::ReadMode mode, const kv::Range& range) {
-  const member::Ticket ticket = node_->read(mode, range, now_us());
+  const member::Ticket ticket = node_->read(mode, range);
   wake();
   return end_of(ticket, reads_);
 }

@@ -14,5 +14,5 @@ raftarium_module(
     network.h packet_network.h packet_network_inl.h quorum.h streams.h violations.h wording.h world.h
     known_bugs.h new_settings.h operations.h quantities.h safety_rules.h sites.h tails.h timers.h world_config.h
     apply_queue.h attempts.h changed_rules.h client_histories.h first_follower.h member_state.h placeholders.h
-    read_names.h torn_write.h
+    read_names.h torn_write.h fixes.h
   DEPENDS member storage raft kv base)

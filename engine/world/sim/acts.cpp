@@ -177,7 +177,7 @@ void World::execute(const Command& asked, std::uint32_t action, TransferReason r
     case Kind::Timeout:
       // A timer that runs out early is like a clock that jumps, but only a lease that has begun can notice it.
       if (std::any_of(replicas_.begin(), replicas_.end(), is_leading)) checkers_.clocks_disagree();
-      replica(command.node).member().campaign();
+      replica(command.node).machine.time_out();
       pump(replica(command.node));
       break;
     case Kind::Transfer:

@@ -25,7 +25,7 @@ std::uint64_t link(std::uint64_t before, const raft::Entry& entry) {
 
 }  // namespace
 
-Checkers::Checkers(std::size_t members, raft::EntryId first, raft::Fixes fixes, Wording wording)
+Checkers::Checkers(std::size_t members, raft::EntryId first, Fixes fixes, Wording wording)
     : first_(first), seen_(members + 1), fixes_(fixes), wording_(std::move(wording)) {}
 
 void Checkers::grow() {

@@ -29,8 +29,7 @@ namespace raftarium::sim {
 class Checkers {
  public:
   // `first` is the entry that every log starts from. Older versions lack some checks, which `fixes` names.
-  Checkers(std::size_t members, raft::EntryId first, raft::Fixes fixes = raft::Fixes::all(),
-           Wording wording = {});
+  Checkers(std::size_t members, raft::EntryId first, Fixes fixes = Fixes::all(), Wording wording = {});
 
   // The durable log of a member. Returns null if it is not known.
   using DurableLog = base::FunctionRef<const storage::DurableStorage*(raft::NodeId)>;
@@ -207,7 +206,7 @@ class Checkers {
   std::shared_ptr<const raft::ConfState> configuration_;
   raft::Index configuration_index_;
   First configured_by_;
-  raft::Fixes fixes_;
+  Fixes fixes_;
   Wording wording_;
   Elections elections_;
   std::vector<raft::NodeId> lease_holders_;

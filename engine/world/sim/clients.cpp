@@ -67,8 +67,8 @@ bool awaits_index_from(const Scene& scene, const Request& read, raft::NodeId lea
 
 }  // namespace
 
-std::uint64_t session_start(const member::Member& member) {
-  if (!member.config().fixes.has("sessions_expire")) return 0;
+std::uint64_t session_start(const member::Member& member, Fixes fixes) {
+  if (!fixes.has("sessions_expire")) return 0;
   return std::max<std::uint64_t>(member.node().commit().value(), 1);
 }
 
@@ -225,7 +225,8 @@ void Clients::take(Scene& scene, const Due& due, Replica& replica) {
   }
   kv::Command command = request.command;
   if (request.no_session) command.client = client_of(request.id) + bits_of_attempt(request.attempts);
-  if (command.since == 0 || request.no_session) command.since = session_start(replica.member());
+  if (command.since == 0 || request.no_session)
+    command.since = session_start(replica.member(), scene.config().fixes());
   const raft::Refusal refusal = replica.member().propose(command);
   if (refusal == raft::Refusal::None) {
     request.command.since = command.since;

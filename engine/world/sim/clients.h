@@ -20,7 +20,7 @@
 namespace raftarium::sim {
 
 // kv::Command::since for a write that `member` is the first to accept.
-std::uint64_t session_start(const member::Member& member);
+std::uint64_t session_start(const member::Member& member, Fixes fixes);
 
 class Clients {
  public:

@@ -9,7 +9,7 @@ namespace {
 
 struct KnownBugRow {
   const char* name;
-  raft::Fix fix;
+  Fix fix;
   const char* explanation;
   bool breaks_safety = true;
 };
@@ -44,6 +44,6 @@ const KnownBugRow& known_bug_row(KnownBug bug) { return kKnownBugs.at(static_cas
 const char* describe(KnownBug bug) { return known_bug_row(bug).name; }
 const char* explain(KnownBug bug) { return known_bug_row(bug).explanation; }
 bool breaks_safety(KnownBug bug) { return known_bug_row(bug).breaks_safety; }
-bool is_fixed(KnownBug bug, raft::Fixes fixes) { return fixes.has(known_bug_row(bug).fix); }
+bool is_fixed(KnownBug bug, Fixes fixes) { return fixes.has(known_bug_row(bug).fix); }
 
 }  // namespace raftarium::sim

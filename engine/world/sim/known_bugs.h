@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-#include "raft/fixes.h"
 #include "raft/types.h"
 #include "sim/command.h"
+#include "sim/fixes.h"
 
 namespace raftarium::sim {
 
@@ -26,7 +26,7 @@ enum class KnownBug : std::uint8_t {
 const char* describe(KnownBug bug);  // "campaign_before_sync"
 const char* explain(KnownBug bug);   // "a candidate sends RequestVote before its term is on disk"
 bool breaks_safety(KnownBug bug);
-bool is_fixed(KnownBug bug, raft::Fixes fixes);
+bool is_fixed(KnownBug bug, Fixes fixes);
 
 // The first time that a run has hit a bug.
 struct KnownBugHit {

@@ -76,13 +76,9 @@ raft::Term highest_initial_log_term(const WorldConfig& config) {
   return highest;
 }
 
-member::Options member_options(const WorldConfig& config, NodeId id, std::uint32_t run) {
+member::Options member_options(const WorldConfig& config) {
   member::Options options;
   options.first = first_snapshot(config);
-  options.first_term =
-      id.value() <= config.terms.size() ? config.terms[id.value() - 1] : highest_initial_log_term(config);
-  if (id.value() <= config.logs.size())
-    options.first_entries = first_entries(config.first_index(), config.logs[id.value() - 1]);
   options.cluster = config.seed;
   options.wal.segment_bytes = static_cast<std::uint64_t>(config.wal_segment_bytes);
   options.snapshot.entries = static_cast<std::uint64_t>(config.snapshot_entries);
@@ -90,12 +86,23 @@ member::Options member_options(const WorldConfig& config, NodeId id, std::uint32
   options.snapshot.keep_entries = static_cast<std::uint64_t>(config.snapshot_keep_entries);
   options.snapshot.keep_bytes = 0;
   options.snapshot.in_proportion = false;
-  // Smaller snapshots are decoded, so that random runs test the decoder.
-  options.snapshot.cache_from_bytes = 16U << 10U;
   options.request_timeout_ticks = 0;  // the world's clients have their own timeout
-  options.life = run << 16U;
-  options.fixes = config.fixes();
+  options.fixes = raft::Fixes::from(config.fixes());
   return options;
+}
+
+member::MachineOptions machine_options(const WorldConfig& config, std::uint32_t life) {
+  return {.life = life,
+          .cache_from_bytes =
+              16U << 10U,  // smaller snapshots are decoded, so that random runs test the decoder
+          .recalls_former_self = config.has("recall_former_self")};
+}
+
+void add_initial_log(const WorldConfig& config, NodeId id, member::MachineOptions& options) {
+  options.first_term =
+      id.value() <= config.terms.size() ? config.terms[id.value() - 1] : highest_initial_log_term(config);
+  if (id.value() <= config.logs.size())
+    options.first_entries = first_entries(config.first_index(), config.logs[id.value() - 1]);
 }
 
 // The terms of the initial logs have had their leaders. A member that begins in an earlier term must not win one of
@@ -109,7 +116,9 @@ base::Status use_initial_vote(const WorldConfig& config, const member::Options& 
     return {};
   state.vote = machine.member().id();
   const auto save_on = [&](storage::Disk& disk) -> base::Status {
-    auto log = storage::DurableStorage::open(disk, {options.cluster, state.vote}, options.wal);
+    auto log = storage::DurableStorage::open(disk, {options.cluster, state.vote}, options.wal,
+                                             storage::DurableStorage::LostSaves::Report,
+                                             machine.member().storage().vote_copy());
     return log ? log->save({.hard_state = state}) : log.error();
   };
   base::Prng unused(0);
@@ -144,10 +153,12 @@ base::Result<World> World::create(const WorldConfig& config, const RealDisks& di
     const NodeId id(i);
     member::Machine::OpenDisk open;
     if (disks.open) open = [open_of = disks.open, id] { return open_of(id); };
-    member::Options options = member_options(config.of(id), id, disks.run);
+    const member::Options options = member_options(config.of(id));
+    member::MachineOptions own = machine_options(config.of(id), disks.run << 16U);
+    add_initial_log(config.of(id), id, own);
     // On real disks its writes take no virtual time, so recorded worlds play as before there, too.
-    options.wal.vote_file = disks.open != nullptr || config.has("vote_file");
-    auto machine = member::Machine::start(core_config(config.of(id), id), options, open);
+    own.has_vote_file = disks.open != nullptr || config.has("vote_file");
+    auto machine = member::Machine::start(core_config(config.of(id), id), options, own, open);
     if (!machine) return base::Error{config.names.of(id) + ": " + machine.error().message};
     if (auto status = use_initial_vote(config, options, open, *machine); !status)
       return base::Error{config.names.of(id) + ": " + status.error().message};
@@ -194,13 +205,11 @@ void World::switch_on(Replica& replica) {
 }
 
 member::Machine World::blank_machine(NodeId node, std::uint32_t life) const {
-  member::Options options = member_options(config_.of(node), node, 0);
-  options.first_term = raft::Term();
-  options.life = life;
-  options.wal.vote_file = config_.has("vote_file");
+  member::MachineOptions own = machine_options(config_.of(node), life);
+  own.has_vote_file = config_.has("vote_file");
   raft::Config core = core_config(config_.of(node), node);
   if (passive_hook_ != nullptr) core.hook = passive_hook_;
-  auto machine = member::Machine::start(core, options);
+  auto machine = member::Machine::start(core, member_options(config_.of(node)), own);
   CHECK(machine.ok(), "settings were checked, but ", machine.error().message);
   return std::move(*machine);
 }

@@ -9,10 +9,10 @@
 #include "base/result.h"
 #include "raft/bugs.h"
 #include "raft/dialect.h"
-#include "raft/fixes.h"
 #include "raft/types.h"
 #include "sim/changed_rules.h"
 #include "sim/command.h"
+#include "sim/fixes.h"
 #include "sim/names.h"
 #include "sim/sites.h"
 #include "sim/tails.h"
@@ -37,7 +37,7 @@ inline constexpr std::int64_t kMaxMessagesInFlight = 20'000;
 inline constexpr std::size_t kEntriesForEachMessage = 100;
 inline constexpr std::int64_t kMaxDriftPpm = 9'000'000;  // ten times as fast
 
-// The newest version of the scenario format. A world has the fixes of its version (raft/fixes.h), so that older
+// The newest version of the scenario format. A world has the fixes of its version (sim/fixes.h), so that older
 // scenarios, links and recordings play as before, to the last digest.
 inline constexpr int kNewestVersion = 8;
 
@@ -120,22 +120,20 @@ struct WorldConfig {
   // Null if there are none. They need the paper's dialect without options, and no bug switches.
   std::shared_ptr<const ChangedRules> changed_rules{};
   // Files do not store the last two. Tests take a fix out to show what it prevents.
-  raft::Fixes allowed_fixes = raft::Fixes::all();
+  Fixes allowed_fixes = Fixes::all();
   bool hides_mistakes = false;  // World::mistakes() stays empty, because a student has to find the bug
 
   // The settings of `node`. A server that is added later has those of the cluster.
   const WorldConfig& of(raft::NodeId node) const {
     return own.empty() || node.value() > own.size() ? *this : own.at(node.value() - 1);
   }
-  bool has(raft::Fix fix) const {
-    return version >= raft::kFixes[fix.row()].since && allowed_fixes.has(fix);
-  }
+  bool has(Fix fix) const { return version >= kFixes[fix.row()].since && allowed_fixes.has(fix); }
   bool uses(raft::DialectOption option) const { return dialect.has(option); }
   // Whether a leader without a no-op entry appends one when a read arrives. Otherwise the read waits for a write.
   bool has_no_op_on_demand() const {
     return !no_op_entry && (has("no_op_on_demand") || base_dialect == BaseDialect::Paper);
   }
-  raft::Fixes fixes() const { return raft::Fixes::of_version(version) & allowed_fixes; }
+  Fixes fixes() const { return Fixes::of_version(version) & allowed_fixes; }
   // An election starts between these two times after a member last heard from a leader, give or take a tick.
   TimeUs shortest_election_us() const { return election_ticks * tick_us; }
   TimeUs longest_election_us() const {

@@ -131,7 +131,7 @@ TEST_CASE("storms find a joiner's snapshot that is not tried again" * doctest::s
   constexpr std::uint64_t kSeeds = 100;  // as in tests/workloads.py
   const Profile* members = profile_named("members");
   const RandomRunPlan unfixed{.profile = members,
-                              .allowed_fixes = raft::Fixes::all().without("retry_joiner_snapshot")};
+                              .allowed_fixes = sim::Fixes::all().without("retry_joiner_snapshot")};
   std::vector<std::uint64_t> found;
   play_random_runs(unfixed, {1, kSeeds}, 2, [&](std::uint64_t seed, const RandomRun& random_run) {
     if (random_run.failure && random_run.failure->reason.is_liveness()) found.push_back(seed);

@@ -12,9 +12,9 @@ namespace raftarium::hunt {
 
 namespace {
 
-std::string first_failure_without(raft::Fix fix, std::uint64_t last_seed) {
+std::string first_failure_without(sim::Fix fix, std::uint64_t last_seed) {
   const RandomRunPlan plan{.profile = profile_named("swarm"),
-                           .allowed_fixes = raft::Fixes::all().without(fix)};
+                           .allowed_fixes = sim::Fixes::all().without(fix)};
   std::string reason;
   play_random_runs(plan, {1, last_seed}, 2, [&](std::uint64_t seed, const RandomRun& random_run) {
     if (!random_run.failure) return true;

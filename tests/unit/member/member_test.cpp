@@ -50,7 +50,7 @@ TEST_CASE("start() refuses impossible options with the reason") {
   // The disk of another member.
   disk.wipe();
   REQUIRE(Member::start(config_of(kOne), disk, options_for({kOne, kTwo})).ok());
-  auto other = Member::start(config_of(kTwo), disk, options_for({kOne, kTwo}));
+  auto other = Member::start(config_of(kTwo), disk, for_restart(options_for({kOne, kTwo})));
   REQUIRE_FALSE(other.ok());
   EXPECT_MESSAGE(other.error().message.find("00000001.wal") != std::string::npos, other.error().message);
 }

@@ -35,7 +35,8 @@ inline raft::Config config_of(NodeId id) {
   return config;
 }
 
-// Options with a first snapshot at index 1 and term 0, with these voters and data.
+// Options with a first snapshot at index 1 and term 0, with these voters and data. They are for a first start,
+// without admission. programs.h has members with all defaults.
 inline Options options_for(const std::vector<NodeId>& voters, Options options = {},
                            const base::Bytes& data = {}) {
   raft::Snapshot snapshot;
@@ -44,12 +45,19 @@ inline Options options_for(const std::vector<NodeId>& voters, Options options = 
   snapshot.data = data;
   options.first = std::make_shared<const raft::Snapshot>(std::move(snapshot));
   options.wal.segment_bytes = 1U << 16U;
+  options.must_exist = options.needs_admission = false;
+  return options;
+}
+
+inline Options for_restart(Options options) {
+  options.must_exist = true;
   return options;
 }
 
 // Starts a member on its own simulated disk.
-inline Machine started(NodeId id, const std::vector<NodeId>& voters, const Options& options = {}) {
-  auto machine = Machine::start(config_of(id), options_for(voters, options));
+inline Machine started(NodeId id, const std::vector<NodeId>& voters, const Options& options = {},
+                       const MachineOptions& own = {}) {
+  auto machine = Machine::start(config_of(id), options_for(voters, options), own);
   REQUIRE_MESSAGE(machine.ok(), machine.error().message);
   return std::move(*machine);
 }
@@ -70,8 +78,8 @@ inline Output pump(Member& member) {
 }
 
 // A cluster of one member, which leads.
-inline Machine alone(const Options& options = {}) {
-  Machine machine = started(kOne, {kOne}, options);
+inline Machine alone(const Options& options = {}, const MachineOptions& own = {}) {
+  Machine machine = started(kOne, {kOne}, options, own);
   machine.member().campaign();
   pump(machine.member());
   REQUIRE(machine.member().node().role() == Role::Leader);
@@ -80,9 +88,9 @@ inline Machine alone(const Options& options = {}) {
 
 // Three members with instant delivery of messages. Keeps all outputs for the test.
 struct Trio {
-  explicit Trio(const Options& options = {}) {
+  explicit Trio(const Options& options = {}, const MachineOptions& own = {}) {
     for (const NodeId id : {kOne, kTwo, kThree}) {
-      machines.push_back(started(id, {kOne, kTwo, kThree}, options));
+      machines.push_back(started(id, {kOne, kTwo, kThree}, options, own));
     }
   }
   std::vector<Machine> machines;

@@ -9,7 +9,7 @@ namespace raftarium::member {
 
 namespace {
 
-const Options kTimeout{.snapshot = {}, .request_timeout_ticks = 30, .life = 0};
+const Options kTimeout{.snapshot = {}, .request_timeout_ticks = 30};
 
 // All writes that ended on the members of `trio` since the last call.
 std::vector<Finished> finished(Trio& trio) {
@@ -521,7 +521,7 @@ TEST_CASE("a new process takes no late answer to a read of the one before it, wi
   trio[kThree].crash();
   storage::MemoryDisk& disk = *trio.machines[2].simulated();
   disk.kill();
-  auto again = Member::start(config_of(kThree), disk, options_for({kOne, kTwo, kThree}));
+  auto again = Member::start(config_of(kThree), disk, for_restart(options_for({kOne, kTwo, kThree})));
   REQUIRE(again.ok());
   trio[kOne].tick();
   for (const raft::Message& message : pump(trio[kOne]).messages) {

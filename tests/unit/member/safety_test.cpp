@@ -56,6 +56,7 @@ class Registers {
       : config_(config), options_(options_for({kOne, kTwo, kThree})) {
     options_.fixes = fixes;
     options_.snapshot.keep_entries = 0;
+    options_.clock = {[this] { return now_us_; }, 1};
     for (const NodeId id : {kOne, kTwo, kThree}) replace(id);
   }
 
@@ -89,6 +90,7 @@ class Registers {
   }
   void tick(int ticks) {
     for (int i = 0; i < ticks; ++i) {
+      ++now_us_;
       for (Server& one : servers_) one.member->tick();
       settle();
     }
@@ -140,6 +142,7 @@ class Registers {
 
   raft::Config config_;
   Options options_;
+  std::int64_t now_us_ = 0;
   std::array<Server, 3> servers_;
 };
 

@@ -9,8 +9,7 @@ namespace {
 
 Options every(std::uint64_t entries, std::uint64_t keep = 0) {
   return {.snapshot = {.entries = entries, .bytes = 0, .keep_entries = keep, .in_proportion = false},
-          .request_timeout_ticks = 0,
-          .life = 0};
+          .request_timeout_ticks = 0};
 }
 
 }  // namespace
@@ -183,9 +182,7 @@ TEST_CASE("snapshots contain the changed configuration") {
 
 TEST_CASE("a simulated restart reuses the cached machine of a large snapshot, but not after a wipe") {
   const auto is_reused = [](std::uint64_t cache_from_bytes) {
-    Options options = every(0);
-    options.snapshot.cache_from_bytes = cache_from_bytes;
-    Machine machine = alone(options);
+    Machine machine = alone(every(0), {.cache_from_bytes = cache_from_bytes});
     Member& member = machine.member();
     member.propose(put("x", std::string(1000, 'v')));
     Output output = pump(member);

@@ -70,29 +70,22 @@ TEST_CASE("a command with too many bytes is refused as too large, with the limit
   EXPECT(pump(member).finished[0].end == RequestEnd::Committed);
 }
 
-TEST_CASE("an unreadable command in the log is skipped by all members") {
-  Options options;
-  options.first_term = Term(1);
-  options.first_entries = {{Term(1), Index(2), raft::EntryType::Normal, kUnread},
-                           {Term(1), Index(3), raft::EntryType::ConfChangeV2, kUnread}};
-  Trio trio(options);
-  trio.elect(kOne);
-  trio[kOne].propose(put("x", "1"));
-  trio.settle();
-  std::size_t told = 0;
-  for (const Output& output : trio.outputs) {
-    for (const NotUnderstood& entry : output.not_understood) {
-      ++told;
-      EXPECT(entry.id.term == Term(1));
-      EXPECT(entry.why.find("expected") != std::string::npos);
+TEST_CASE("a member stops at an unreadable command or change in the log") {
+  for (const auto type : {raft::EntryType::Normal, raft::EntryType::ConfChangeV2}) {
+    Trio trio({}, {.first_entries = {{Term(1), Index(2), type, kUnread}}, .first_term = Term(1)});
+    trio.elect(kOne);
+    std::size_t told = 0;
+    for (const Output& output : trio.outputs) {
+      EXPECT(output.committed.empty());
+      for (const NotUnderstood& entry : output.not_understood) {
+        ++told;
+        EXPECT(entry.id == raft::EntryId{Term(1), Index(2)});
+        EXPECT(entry.why.find("expected") != std::string::npos);
+      }
     }
-  }
-  EXPECT(told == 6);
-  for (const NodeId id : {kOne, kTwo, kThree}) {
-    EXPECT(trio[id].store().applied() == 5);
-    EXPECT(trio[id].store().find("x")->value == "1");
-    trio[id].crash();
-    REQUIRE(trio[id].restart().ok());
+    EXPECT(told > 0);
+    EXPECT(trio[kOne].failure()->message.starts_with("member 1 cannot decode entry 2: "));
+    for (const NodeId id : {kOne, kTwo, kThree}) EXPECT(trio[id].store().applied() == 1);
   }
 }
 
@@ -123,11 +116,11 @@ TEST_CASE("a snapshot with an unreadable store is refused without changing the m
 TEST_CASE("a member with must_exist does not start on an empty disk") {
   Options options = options_for({kOne});
   options.must_exist = true;
-  const auto refused = Machine::start(config_of(kOne), options);
+  storage::MemoryDisk disk;
+  const auto refused = Member::start(config_of(kOne), disk, options);
   REQUIRE_FALSE(refused.ok());
   EXPECT(refused.error().message.find("member 1: expected its log, got an empty disk") == 0);
 
-  storage::MemoryDisk disk;
   options.must_exist = false;
   REQUIRE(Member::start(config_of(kOne), disk, options).ok());
   disk.kill();
@@ -162,7 +155,10 @@ TEST_CASE("a member with must_exist does not start on a log that has lost its en
     disk.kill();
   }
   options.must_exist = false;
-  EXPECT(Member::start(config_of(kOne), disk, options)->storage().report().lost_saves > 0);
+  EXPECT_FALSE(Member::start(config_of(kOne), disk, options).ok());
+  // The way to force such a member alone.
+  EXPECT(storage::DurableStorage::open(disk, {0, kOne}, options.wal)->report().lost_saves > 0);
+  EXPECT(Member::start(config_of(kOne), disk, for_restart(options)).ok());
 }
 
 TEST_CASE("addresses are replicated with the configuration, and are part of snapshots") {

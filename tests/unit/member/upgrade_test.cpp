@@ -1,6 +1,7 @@
-// A member that skips a command makes that permanent only after its program has heard of it.
+// A member stops at a command that it cannot decode, and applies it after its upgrade.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "member/basic_member_inl.h"
@@ -36,170 +37,90 @@ struct Letters {
   std::string text;
 };
 
-// The only voter of a cluster, on the old release.
+// The only voter of a cluster. A newer release has committed `letters`, and it now runs the older one.
 struct OldProgram {
   using Old = BasicMember<Letters<false>>;
+  using New = BasicMember<Letters<true>>;
 
-  explicit OldProgram(const SnapshotPolicy& policy = {})
-      : options(options_for({kOne}, {.snapshot = policy})),
-        member(Old::start(config_of(kOne), disk, options).value()) {
-    member.campaign();
-    work();
-  }
-
-  // Does not look at the output.
-  void work() {
-    for (member.pump(output); member.wants_sync(); member.pump(output)) member.sync_now();
-  }
-  void commit(const std::string& letters) {
-    for (const char letter : letters) member.propose(letter);
-    work();
-  }
-  void write_snapshot_if_wanted() {
-    if (!member.wants_snapshot()) return;
-    const Old::SnapshotWork snapshot = member.begin_snapshot();
-    member.finish_snapshot(snapshot, snapshot.write(disk), output);
-  }
-  void restart() {
-    member.crash();
+  explicit OldProgram(const std::string& letters, const SnapshotPolicy& policy = {}) {
+    New newer = New::start(config_of(kOne), disk, options_for({kOne})).value();
+    newer.campaign();
+    work(newer);
+    for (const char letter : letters) newer.propose(letter);
+    work(newer);
     disk.kill();
-    REQUIRE(member.restart().ok());
+    member =
+        Old::start(config_of(kOne), disk, for_restart(options_for({kOne}, {.snapshot = policy}))).value();
   }
-  Index snapshot_index() const { return member.storage().snapshot().snapshot->index; }
 
+  template <class AnyMember>
+  static typename AnyMember::Output work(AnyMember& one) {
+    typename AnyMember::Output output;
+    for (one.pump(output); one.wants_sync(); one.pump(output)) one.sync_now();
+    return output;
+  }
   std::string text_after_upgrade() {
-    member.crash();
+    member->crash();
     disk.kill();
-    auto upgraded = BasicMember<Letters<true>>::start(member.config(), disk, options).value();
-    BasicOutput<Letters<true>> unread;
-    for (upgraded.pump(unread); upgraded.wants_sync(); upgraded.pump(unread)) upgraded.sync_now();
+    New upgraded = New::start(config_of(kOne), disk, for_restart(options_for({kOne}))).value();
+    work(upgraded);
     return upgraded.machine().text;
   }
 
   storage::MemoryDisk disk;
-  Options options;
-  Old member;
-  Old::Output output;
+  std::optional<Old> member;
 };
 
-constexpr SnapshotPolicy kEveryThird{.entries = 3, .keep_entries = 0, .in_proportion = false};
-constexpr SnapshotPolicy kEveryThirdBeside{.entries = 3, .keep_entries = 0, .beside = true};
-
-TEST_CASE("a program that ends at a skipped command has that command after its upgrade") {
-  for (const SnapshotPolicy& policy : {kEveryThird, kEveryThirdBeside}) {
-    INFO("beside: ", policy.beside);
-    OldProgram program(policy);
-    program.commit("aBcd");
-    program.write_snapshot_if_wanted();
-    program.member.tick();
-    program.work();
-    EXPECT(program.output.not_understood.size() == 1);
-    EXPECT(program.output.compactions.empty());
+TEST_CASE("a member stops at an unknown command, whatever its program does next") {
+  for (const bool beside : {false, true}) {
+    INFO("beside: ", beside);
+    OldProgram program("aBcd", {.entries = 1, .keep_entries = 0, .in_proportion = false, .beside = beside});
+    OldProgram::Old& member = *program.member;
+    for (int start = 0; start < 2; ++start) {
+      EXPECT(OldProgram::work(member).not_understood.size() == 1);
+      EXPECT(
+          member.failure()->message ==
+          "member 1 cannot decode entry 4: expected a small letter; upgrade this member, and start it again");
+      OldProgram::Old::Output output;
+      EXPECT_FALSE(member.make_snapshot(output));
+      EXPECT_FALSE(member.wants_snapshot());
+      for (int tick = 0; tick < 50; ++tick) member.tick();
+      member.submit('e');
+      member.read(ReadMode::Serializable, {});
+      output = OldProgram::work(member);
+      EXPECT(output.finished.at(0).why == member.failure()->message);
+      EXPECT(output.answers.at(0).refusal == raft::Refusal::Stopped);
+      EXPECT(member.machine().text == "a");
+      member.crash();
+      program.disk.kill();
+      REQUIRE(member.restart().ok());
+    }
     EXPECT(program.text_after_upgrade() == "aBcd");
   }
 }
 
-TEST_CASE("a command that is skipped again after a restart does not become permanent") {
-  OldProgram program(kEveryThird);
-  program.commit("aBcd");
-  program.restart();
-  program.output.clear();
-  program.work();
-  EXPECT(program.output.not_understood.size() == 1);
+TEST_CASE("neither forcing nor replacing the log loses an unknown command") {
+  OldProgram program("aBcd");
+  base::Status status;
+  SUBCASE("replacing") { status = program.member->replace_log_by_snapshot(); }
+  SUBCASE("forcing") { status = program.member->force_alone(); }
+  SUBCASE("forcing with a snapshot") {
+    program.member->set_incarnation(raft::epoch_at(Index(50)));
+    status = program.member->force_alone();
+  }
+  REQUIRE_FALSE(status.ok());
+  EXPECT(status.error().message.starts_with("member 1 cannot decode entry 4"));
   EXPECT(program.text_after_upgrade() == "aBcd");
 }
 
-TEST_CASE("a requested snapshot waits until the program has heard of a skipped command") {
-  OldProgram program;
-  program.commit("aBc");
-  OldProgram::Old::Output other;
-  EXPECT_FALSE(program.member.make_snapshot(other));
-  SUBCASE("the program ends") { EXPECT(program.text_after_upgrade() == "aBc"); }
-  SUBCASE("the program goes on with a copy of the member") {
-    OldProgram::Old copy = program.member;
-    program.member = copy;
-    program.member.pump(other);
-    EXPECT(other.compactions.size() == 1);
-    EXPECT(program.text_after_upgrade() == "ac");
-  }
-}
-
-TEST_CASE("the snapshot for a new member waits until the program has heard of a skipped command") {
-  OldProgram program({.keep_entries = 0});
-  REQUIRE(program.member.make_snapshot(program.output));
-  program.member.propose('B');
-  program.member.propose_conf_change({.changes = {{raft::ConfChangeType::AddLearnerNode, kTwo}}});
-  program.work();
-  EXPECT(program.snapshot_index() == Index(2));
-  program.output.clear();
-  program.work();
-  EXPECT(program.member.storage().snapshot().snapshot->conf_state.has(kTwo));
-}
-
-TEST_CASE("a program that goes on gets its snapshots, even if it skips a command each time") {
-  for (const SnapshotPolicy& policy : {kEveryThird, kEveryThirdBeside}) {
-    INFO("beside: ", policy.beside);
-    OldProgram program(policy);
-    for (int round = 0; round < 20; ++round) {
-      program.member.propose('a');
-      program.member.propose('B');
-      for (bool has_synced = true; has_synced; program.output.clear()) {
-        program.member.pump(program.output);
-        program.write_snapshot_if_wanted();
-        has_synced = program.member.wants_sync();
-        if (has_synced) program.member.sync_now();
-      }
-      EXPECT(program.member.applied() - program.snapshot_index() <= 10);
-    }
-    program.restart();
-    program.work();
-    EXPECT(program.member.machine().text == std::string(20, 'a'));
-  }
-}
-
-TEST_CASE("a program that never clears the report gets its snapshot after an election timeout") {
-  OldProgram program(kEveryThird);
-  program.commit("aBcd");
-  for (int tick = 0; tick < program.member.config().election_ticks; ++tick) {
-    program.commit("B");
-    EXPECT(program.snapshot_index() == Index(1));
-    EXPECT(program.member.tick());
-  }
-  EXPECT_FALSE(program.member.is_quiet());
-  program.work();
-  EXPECT(program.snapshot_index() == program.member.applied());
-}
-
-TEST_CASE("the log is not replaced by a snapshot that lacks a command of which nobody has heard") {
-  OldProgram program;
-  program.commit("aBc");
-  program.restart();
-  SUBCASE("unheard") {
-    const base::Status status = program.member.replace_log_by_snapshot();
-    REQUIRE_FALSE(status.ok());
-    EXPECT(status.error().message.find("cannot decode entry 4") == 0);
-    EXPECT(program.text_after_upgrade() == "aBc");
-  }
-  SUBCASE("heard") {
-    program.work();
-    EXPECT(program.member.replace_log_by_snapshot().ok());
-    EXPECT(program.text_after_upgrade() == "ac");
-  }
-}
-
-TEST_CASE("forcing a member alone keeps a command that it skips") {
-  OldProgram program(kEveryThird);
-  program.commit("aBcd");
-  SUBCASE("in the log") {
-    program.restart();
-    EXPECT(program.member.force_alone().ok());
-  }
-  SUBCASE("by failing, if it needs a snapshot to skip its predecessor") {
-    program.member.set_incarnation(raft::epoch_at(Index(50)));
-    program.restart();
-    EXPECT_FALSE(program.member.force_alone().ok());
-  }
-  EXPECT(program.text_after_upgrade() == "aBcd");
+TEST_CASE("a member does not propose a command that it could not decode itself") {
+  OldProgram program("a");
+  program.member->campaign();
+  OldProgram::work(*program.member);
+  program.member->submit('B');
+  EXPECT(OldProgram::work(*program.member).finished.at(0).why ==
+         "decode() does not accept what encode() gives: expected a small letter");
+  EXPECT_FALSE(program.member->failure());
 }
 
 }  // namespace

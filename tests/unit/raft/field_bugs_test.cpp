@@ -320,7 +320,9 @@ TEST_CASE("LogCabin 44: an entry of an older term does not commit because a majo
 
 TEST_CASE("a removed leader does not answer reads as if it were the sole voter") {
   Options options;
-  options.configure = [](Config& c) { c.see_successors_through = false; };  // so that it keeps leading
+  options.configure = [](Config& c) {
+    c.fixes = c.fixes.without("see_successors_through");
+  };  // so that it keeps leading
   options.voters = {1, 2};
   Cluster cluster(options);
   cluster.elect(1);
@@ -359,7 +361,6 @@ TEST_CASE(
   Options options;
   options.voters = {1, 2};
   options.learners = {3};
-  options.configure = [](Config& c) { c.answer_older_leaders = true; };
   Cluster cluster(options);
   cluster.elect(1);
   // A candidate that is gone since has raised its term.
@@ -378,7 +379,9 @@ TEST_CASE(
 TEST_CASE("etcd-io/raft 349: an answer of a removed member does not count for the next one with its id") {
   for (const bool numbers : {false, true}) {
     Options options;
-    options.configure = [numbers](Config& c) { c.number_stays = numbers; };
+    options.configure = [numbers](Config& c) {
+      if (!numbers) c.fixes = c.fixes.without("number_stays");
+    };
     Cluster cluster(options);
     cluster.elect(1);
     std::vector<Message> late;
@@ -411,7 +414,9 @@ TEST_CASE("etcd-io/raft 349: an answer of a removed member does not count for th
 
 TEST_CASE("answers of followers that do not repeat the number of their stay count") {
   Options options;
-  options.configure = [](Config& c) { c.number_stays = c.id == id(1); };
+  options.configure = [](Config& c) {
+    if (c.id != id(1)) c.fixes = c.fixes.without("number_stays");
+  };
   Cluster cluster(options);
   cluster.elect(1);
   cluster.propose(1, "x");
@@ -428,8 +433,7 @@ TEST_CASE("answers from before a rejection do not make the leader send its windo
   for (const bool numbers : {false, true}) {
     Options options;
     options.configure = [numbers](Config& c) {
-      c.number_stays = true;
-      c.number_setbacks = numbers;
+      if (!numbers) c.fixes = c.fixes.without("number_setbacks");
       c.max_size_per_msg = 0;
     };
     Cluster cluster(options);
@@ -468,7 +472,9 @@ TEST_CASE("reads that waited for the first commit share one round of heartbeats"
   constexpr int kReads = 10;
   for (const bool shares : {false, true}) {
     Options options;
-    options.configure = [shares](Config& c) { c.merge_held_reads = shares; };
+    options.configure = [shares](Config& c) {
+      if (!shares) c.fixes = c.fixes.without("merge_held_reads");
+    };
     Cluster cluster(options);
     cluster.elect(2);
     cluster.filter = [](const Message& m) { return m.type != MessageType::MsgApp; };
@@ -495,7 +501,6 @@ TEST_CASE("reads that waited for the first commit share one round of heartbeats"
 
 TEST_CASE("etcd-io/raft 349: a follower that has lost its log is not asked for it again and again") {
   Options options;
-  options.configure = [](Config& c) { c.patient_probes = true; };
   Cluster cluster(options);
   cluster.elect(1);
   cluster.propose(1, "x");

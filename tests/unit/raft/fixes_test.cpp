@@ -45,27 +45,18 @@ TEST_CASE("a version has its own fixes and those of all earlier versions") {
 }
 
 TEST_CASE("the recommended configuration is valid, and it has every fix, as the plain one does") {
-  const auto flags = [](const Config& c) {
-    return std::multiset<bool>{c.see_successors_through,
-                               c.answer_older_leaders,
-                               c.number_stays,
-                               c.patient_probes,
-                               c.number_setbacks,
-                               c.join_caught_up,
-                               c.merge_held_reads,
-                               c.pre_vote,
-                               c.check_quorum};
-  };
   const Config config = Config::recommended(id(2));
   EXPECT(config.id == id(2));
   EXPECT(config.fixes == Fixes::all());
-  EXPECT(flags(config).count(false) == 0);
+  EXPECT(config.pre_vote);
+  EXPECT(config.check_quorum);
   EXPECT(timeouts_drawn(config).size() == 10);
-  EXPECT(flags(Config()).count(false) == 2);  // PreVote and CheckQuorum are settings
+  EXPECT_FALSE(Config().pre_vote);
+  EXPECT_FALSE(Config().check_quorum);
   EXPECT(Config().fixes == Fixes::all());
 }
 
-TEST_CASE("a fix is switched by its flag, by use_fixes(), or by assigning to fixes") {
+TEST_CASE("a fix is switched by assigning to fixes") {
   Config config;
   config.id = id(1);
   const auto answers_older_leader = [&] {
@@ -78,15 +69,9 @@ TEST_CASE("a fix is switched by its flag, by use_fixes(), or by assigning to fix
   EXPECT(answers_older_leader());
   config.fixes = Fixes();
   EXPECT_FALSE(answers_older_leader());
-  config.use_fixes(Fixes());
+  config.fixes = Fixes::all().without("answer_older_leaders");
   EXPECT_FALSE(answers_older_leader());
-  config.fixes = Fixes::all();
-  EXPECT(answers_older_leader());
-  config.use_fixes(Fixes::all());
-  config.answer_older_leaders = false;
-  EXPECT_FALSE(answers_older_leader());
-  config.use_fixes(Fixes());
-  config.answer_older_leaders = true;
+  config.fixes = Fixes::all().without("patient_probes");
   EXPECT(answers_older_leader());
 }
 

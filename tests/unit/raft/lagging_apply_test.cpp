@@ -86,7 +86,9 @@ TEST_CASE("a joiner whose apply lags does not campaign in a configuration that i
   config.max_size_per_msg = 0;
   config.max_committed_size_per_ready = kNoLimit;
   SUBCASE("by default") {}
-  SUBCASE("without votes that tell the commit index") { config.see_successors_through = false; }
+  SUBCASE("without votes that tell the commit index") {
+    config.fixes = config.fixes.without("see_successors_through");
+  }
   LaggingNodes nodes(config);
   const auto change = [&](const std::vector<ConfChangeSingle>& changes) {
     REQUIRE(nodes[1].propose_conf_change({.changes = changes}) == Refusal::None);

@@ -37,15 +37,22 @@ TEST_CASE("a configuration gets no more members than a snapshot takes") {
   EXPECT(cluster[1].apply_conf_change(change).learners.empty());
 }
 
-TEST_CASE("the decoder skips the extension of a later release") {
-  const Message vote{.type = MessageType::MsgVote, .to = id(1), .from = id(2), .term = Term(5)};
+TEST_CASE("the decoder reads the extension, and skips the fields of a later release") {
+  Message vote{.type = MessageType::MsgVote, .to = id(1), .from = id(2), .term = Term(5)};
   std::string bytes = encode(vote).str();
   bytes[2] |= 16;
-  const auto extended = decode_message(base::Bytes(bytes + "\3new"));
+  EXPECT(encode(decode_message(base::Bytes(bytes + '\0')).value()) == encode(vote));
+  const auto extended = decode_message(base::Bytes(bytes + "\5\7\6new"));
   REQUIRE_MESSAGE(extended.ok(), extended.error().message);
+  vote.cluster = 7;
+  vote.lease_us = 6;
   EXPECT(encode(*extended) == encode(vote));
-  for (const char* wrong : {"", "\4new", "\2new"})
+  for (const char* wrong : {"", "\4new", "\2new", "\1\x81\1"})
     EXPECT_FALSE(decode_message(base::Bytes(bytes + wrong)).ok());
+  vote.cluster = ~std::uint64_t{0};
+  vote.lease_us = ~std::uint32_t{0};
+  const Message large = decode_message(encode(vote)).value();
+  EXPECT((large.cluster == vote.cluster && large.lease_us == vote.lease_us));
 }
 
 }  // namespace

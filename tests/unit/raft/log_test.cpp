@@ -54,7 +54,7 @@ class LogOwner {
  private:
   static Config config() {
     Config config = Config::recommended(NodeId(2));
-    config.join_caught_up = false;  // its storage has no configuration
+    config.fixes = config.fixes.without("join_caught_up");  // its storage has no configuration
     return config;
   }
   MemoryStorage storage_;

@@ -44,11 +44,7 @@ Message snapshot_of(std::uint64_t index, std::vector<NodeId> voters, std::uint64
 TEST_CASE("all messages between members survive encoding and decoding") {
   Options options;
   options.learners = {4};
-  options.configure = [](Config& config) {
-    config.pre_vote = true;
-    config.see_successors_through = true;
-    config.number_stays = true;
-  };
+  options.configure = [](Config& config) { config.pre_vote = true; };
   Cluster cluster(options);
   std::set<MessageType> seen;
   cluster.filter = [&](const Message& message) {

@@ -200,7 +200,8 @@ TEST_CASE("a new leader has no lease before it knows what is committed") {
   // Let member 3 forget the leader, so that it may vote.
   for (int ticks = 0; ticks < 10; ++ticks) cluster[3].tick();
   cluster.filter = [](const Message& m) { return m.type != MessageType::MsgApp; };
-  cluster[1].campaign();
+  EXPECT(cluster[1].campaign() == Refusal::LeaderLease);  // it has promised that to member 2
+  cluster[1].time_out();
   cluster.settle();
   cluster.tick_all();
   REQUIRE(cluster[1].role() == Role::Leader);

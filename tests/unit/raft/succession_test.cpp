@@ -17,7 +17,6 @@ Options members(std::vector<std::uint64_t> voters, std::vector<std::uint64_t> le
   Options options;
   options.voters = std::move(voters);
   options.learners = std::move(learners);
-  options.configure = [](Config& c) { c.see_successors_through = true; };
   return options;
 }
 

@@ -11,22 +11,18 @@ namespace raftarium::sim {
 using namespace testing;  // NOLINT(google-build-using-namespace): helpers of these tests
 
 TEST_CASE("no fix waits for a version that does not exist, and members have the fixes of their world") {
-  EXPECT(raft::Fixes::of_version(kNewestVersion) == raft::Fixes::all());
+  EXPECT(Fixes::of_version(kNewestVersion) == Fixes::all());
   for (int version = 1; version <= kNewestVersion; ++version) {
     const World world = make({.members = 1, .version = version});
     EXPECT(world.member(kS1).config().fixes == raft::Fixes::of_version(version));
-    EXPECT(world.member(kS1).config().number_stays == (version >= 3));
-    EXPECT(world.member(kS1).config().join_caught_up == (version >= 4));
+    EXPECT(world.member(kS1).config().fixes.has("number_stays") == (version >= 3));
+    EXPECT(world.member(kS1).config().fixes.has("join_caught_up") == (version >= 4));
   }
 }
 
-TEST_CASE("the deprecated options of a member stand for the fixes of a version") {
-  using raft::Fixes;
-  EXPECT(member::Options{}.effective_fixes() == Fixes::all());
-  EXPECT(member::Options{.as_first_released = true}.effective_fixes() == Fixes::of_version(2));
-  EXPECT(member::Options{.as_second_released = true}.effective_fixes() == Fixes::of_version(3));
-  EXPECT(member::Options{.as_third_released = true}.effective_fixes() == Fixes::of_version(4));
-  EXPECT(member::Options{.as_fourth_released = true}.effective_fixes() == Fixes::of_version(5));
+TEST_CASE("every fix of a world has a name of its own") {
+  std::set<std::string_view> names;
+  for (const raft::FixRow& row : kFixes) EXPECT(names.insert(row.name).second);
 }
 
 TEST_CASE("a new cluster has an empty log and commit index 0, and its first entry has index 1") {

@@ -132,13 +132,13 @@ std::vector<View> views_of(const std::vector<Step>& history) {
   return views;
 }
 
-DurableStorage create(Disk& disk, const WalOptions& options) {
-  auto storage = DurableStorage::create(disk, kIdentity, options, snapshot(1, 1, "first"));
+DurableStorage create(Disk& disk, const WalOptions& options, DurableStorage::VoteCopy votes) {
+  auto storage = DurableStorage::create(disk, kIdentity, options, snapshot(1, 1, "first"), votes);
   return std::move(storage.value());
 }
 
-base::Result<DurableStorage> open(Disk& disk, const WalOptions& options) {
-  return DurableStorage::open(disk, kIdentity, options);
+base::Result<DurableStorage> open(Disk& disk, const WalOptions& options, DurableStorage::VoteCopy votes) {
+  return DurableStorage::open(disk, kIdentity, options, DurableStorage::LostSaves::Report, votes);
 }
 
 }  // namespace raftarium::storage::test

@@ -45,7 +45,9 @@ std::vector<Step> make_history(std::size_t count, std::uint64_t seed, std::uint3
 // The views before the first step and after each one.
 std::vector<View> views_of(const std::vector<Step>& history);
 
-DurableStorage create(Disk& disk, const WalOptions& options = kSmall);
-base::Result<DurableStorage> open(Disk& disk, const WalOptions& options = kSmall);
+DurableStorage create(Disk& disk, const WalOptions& options = kSmall,
+                      DurableStorage::VoteCopy votes = DurableStorage::VoteCopy::Keep);
+base::Result<DurableStorage> open(Disk& disk, const WalOptions& options = kSmall,
+                                  DurableStorage::VoteCopy votes = DurableStorage::VoteCopy::Keep);
 
 }  // namespace raftarium::storage::test

@@ -13,8 +13,9 @@ using namespace raftarium::storage::test;  // NOLINT(google-build-using-namespac
 
 namespace {
 
-// Without a vote file, which would notice that the logs end before saves that had been durable.
-constexpr WalOptions kOneSegment{.segment_bytes = 64U << 10U, .vote_file = false};
+constexpr WalOptions kOneSegment{.segment_bytes = 64U << 10U};
+// A vote file would notice that the logs end before saves that had been durable.
+constexpr auto kNoVotes = DurableStorage::VoteCopy::None;
 constexpr const char* kSegment = "00000001.wal";
 
 struct Log {
@@ -26,7 +27,7 @@ struct Log {
 
 Log make_log(std::uint64_t records) {
   Log log;
-  DurableStorage storage = create(log.disk, kOneSegment);
+  DurableStorage storage = create(log.disk, kOneSegment, kNoVotes);
   log.records = 2;  // records of the new segment
   std::uint64_t last = 1;
   std::uint64_t term = 1;
@@ -81,7 +82,7 @@ TEST_CASE("torn at every byte of a 300-record log") {
       if (!ends_there) torn.resize(whole.size());
       MemoryDisk disk = log.disk;
       disk.set_contents(kSegment, torn);
-      auto storage = open(disk, kOneSegment);
+      auto storage = open(disk, kOneSegment, kNoVotes);
       REQUIRE_MESSAGE(storage.ok(), "torn at ", at, ": ", storage.error().message);
       REQUIRE_MESSAGE(view_of(*storage) == log.views[saves], "torn at ", at, ": ",
                       describe(view_of(*storage)));
@@ -100,7 +101,7 @@ TEST_CASE("torn at every byte of a 300-record log") {
       REQUIRE(storage->save(more).ok());
       const View expected = view_of(*storage);
       disk.crash([] { return false; });
-      const auto again = open(disk, kOneSegment);
+      const auto again = open(disk, kOneSegment, kNoVotes);
       REQUIRE_MESSAGE(again.ok(), again.error().message);
       REQUIRE(view_of(*again) == expected);
       REQUIRE_FALSE(again->report().torn.has_value());
@@ -114,7 +115,7 @@ TEST_CASE("torn at every byte of a 300-record log") {
 
 TEST_CASE("torn at every byte of one large save of many sectors, with any one sector missing too") {
   MemoryDisk disk;
-  DurableStorage storage = create(disk, kOneSegment);
+  DurableStorage storage = create(disk, kOneSegment, kNoVotes);
   const auto start = static_cast<std::size_t>(storage.wal().offset());
   const View before = view_of(storage);
   Save save;
@@ -134,7 +135,7 @@ TEST_CASE("torn at every byte of one large save of many sectors, with any one se
         torn[i] = 0;
       MemoryDisk copy = disk;
       copy.set_contents(kSegment, torn);
-      const auto again = open(copy, kOneSegment);
+      const auto again = open(copy, kOneSegment, kNoVotes);
       REQUIRE_MESSAGE(again.ok(), "torn at ", at, " without sector ", sector, ": ", again.error().message);
       REQUIRE(view_of(*again) == before);
       ++recoveries;

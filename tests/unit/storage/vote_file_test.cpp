@@ -12,7 +12,7 @@ using namespace raftarium::storage::test;  // NOLINT(google-build-using-namespac
 
 namespace {
 
-constexpr WalOptions kFirstRelease{.segment_bytes = 4096, .vote_file = false};
+constexpr WalOptions kFirstRelease{.segment_bytes = 4096};
 
 Save vote_for(std::uint64_t candidate, std::uint64_t term) {
   Save save;
@@ -112,7 +112,7 @@ TEST_CASE("a log that lost what had been durable says so, to tools as well, and 
 
 TEST_CASE("a directory of the first release opens whole, and the first release opens what this one wrote") {
   MemoryDisk disk;
-  DurableStorage first = create(disk, kFirstRelease);
+  DurableStorage first = create(disk, kFirstRelease, DurableStorage::VoteCopy::None);
   REQUIRE(first.save(vote_for(3, 2)).ok());
   disk.kill();
   EXPECT_FALSE(disk.exists(kVoteFileName));
@@ -123,7 +123,7 @@ TEST_CASE("a directory of the first release opens whole, and the first release o
     EXPECT(now->hard_state() == hard_state(term - 1, 3, 1));
     REQUIRE(now->save(vote_for(1, term)).ok());
     disk.kill();
-    auto before = open(disk, kFirstRelease);  // ignores the other file
+    auto before = open(disk, kFirstRelease, DurableStorage::VoteCopy::None);  // ignores the other file
     REQUIRE(before.ok());
     EXPECT(before->hard_state() == hard_state(term, 1, 1));
     REQUIRE(before->save(vote_for(3, term + 1)).ok());

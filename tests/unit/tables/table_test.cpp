@@ -154,7 +154,7 @@ TEST_CASE("without a no-op entry the logs stay, no bug is told, and a read gets 
   lab::Scenario earlier = scenario;
   sim::use_dialect(sim::BaseDialect::Etcd, earlier.cluster);
   earlier.cluster.no_op_entry = false;
-  earlier.cluster.allowed_fixes = raft::Fixes::all().without("no_op_on_demand");
+  earlier.cluster.allowed_fixes = sim::Fixes::all().without("no_op_on_demand");
   EXPECT(whole_story_of(earlier).find("reads wait until a write commits") != std::string::npos);
   sim::World world = *sim::World::create(scenario.cluster);
   world.run_until(1'000'000);

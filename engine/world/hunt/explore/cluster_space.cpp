@@ -169,7 +169,7 @@ class ClusterSpace::Expansion {
     give(i, Budget::Reads, {In::Read});
   }
 
-  // Snapshots from and to a member that crashes are lost, see raft/fixes.h.
+  // Snapshots from and to a member that crashes are lost, see sim/fixes.h.
   bool end_streams(raft::NodeId node) {
     for (std::size_t at = next_.size(); space_.world_.config().has("streams_end") && at-- > flights_at_;) {
       const raft::Message& message = space_.members_.message(next_[at]);
@@ -195,7 +195,7 @@ ClusterSpace::ClusterSpace(const sim::World& world, const Exploration& explorati
       budgets_(exploration.budgets),
       size_(world.config().members),
       ordered_(world.config().ordered_links),
-      members_(slow_disks, budgets_.crashes > 0) {}
+      members_(world.config().fixes(), slow_disks, budgets_.crashes > 0) {}
 
 void ClusterSpace::begin(Successors& out) {
   std::vector<std::uint32_t> words{0, add(Past(world_))};

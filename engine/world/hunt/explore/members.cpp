@@ -18,12 +18,12 @@ constexpr std::uint64_t kBytesOfAStep = sizeof(Step) + 100;
 constexpr std::uint64_t kBytesOfAMessage = sizeof(raft::Message) + 1000;
 
 // As sim::Clients makes it of request_of(), so that a world's members get the same entries.
-kv::Command write_of(Input input, const member::Member& leader) {
+kv::Command write_of(Input input, const member::Member& leader, sim::Fixes fixes) {
   const sim::Command request = request_of(input, raft::kNone);
   kv::Command command{.key = request.key, .value = request.value};
   command.client = 1 + input.number;
   command.sequence = 1;
-  command.since = sim::session_start(leader);
+  command.since = sim::session_start(leader, fixes);
   return command;
 }
 
@@ -38,8 +38,7 @@ void finish_sync(MemberState& state) {
 }
 
 void note_news(const MemberState& before, const member::Member& member, const member::Output& output,
-               Input input, News& news) {
-  const bool checks_causes = member.config().fixes.has("check_causes");
+               Input input, bool checks_causes, News& news) {
   sim::visit_departures(member, output, [&](const sim::Departure& departure) {
     if (departure.missing != 0 && (checks_causes || !departure.rule.is_cause))
       news.broken = departure.rule.property;
@@ -152,12 +151,12 @@ bool Members::feed(MemberState& state, Input input, News& news) const {
       member.step(messages_[input.number]);
       return true;
     case InputKind::Timeout:
-      return member.campaign() == raft::Refusal::None;
+      return state.machine.time_out() == raft::Refusal::None;
     case InputKind::Heartbeat:
       for (int ticks = ticks_to_heartbeat(member); ticks > 0; --ticks) member.tick();
       return true;
     case InputKind::Write:
-      return member.propose(write_of(input, member)) == raft::Refusal::None;
+      return member.propose(write_of(input, member, fixes_)) == raft::Refusal::None;
     case InputKind::Read:
       news.asked = member.read(member::ReadMode::Linearizable, {.from = "x", .to = kv::key_end("x")});
       return true;
@@ -202,7 +201,7 @@ const Step& Members::step(MemberNumber from, Input input) {
     ++failed_steps_;
   }
   if (!step.possible) return step;
-  note_news(states_[from], state.member(), output, input, step.news);
+  note_news(states_[from], state.member(), output, input, fixes_.has("check_causes"), step.news);
   for (const raft::Message& message : output.messages) step.sent.push_back(add(message));
   step.after = add(std::move(state));
   return step;

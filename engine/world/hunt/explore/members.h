@@ -85,7 +85,8 @@ struct Step {
 class Members {
  public:
   // `slow_disks`: a sync ends only with an input. `may_crash`: states differ if their disks do.
-  Members(bool slow_disks, bool may_crash) : slow_disks_(slow_disks), may_crash_(may_crash) {}
+  Members(sim::Fixes fixes, bool slow_disks, bool may_crash)
+      : fixes_(fixes), slow_disks_(slow_disks), may_crash_(may_crash) {}
 
   // REQUIRES: no sync is under way.
   MemberNumber add(const member::Machine& machine) { return add(MemberState{machine}); }
@@ -120,6 +121,7 @@ class Members {
   bool feed(MemberState& state, Input input, News& news) const;
   void settle(MemberState& state, member::Output& output) const;
 
+  sim::Fixes fixes_;
   bool slow_disks_;
   bool may_crash_;
   std::deque<MemberState> states_;

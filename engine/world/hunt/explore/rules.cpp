@@ -7,7 +7,9 @@ namespace raftarium::hunt {
 using sim::Property;
 
 Past::Past(const sim::World& world)
-    : only_harm_(world.config().changed_rules != nullptr), settled_(raft::kMaxIndex) {
+    : only_harm_(world.config().changed_rules != nullptr),
+      checks_causes_(world.config().has("check_causes")),
+      settled_(raft::kMaxIndex) {
   for (const raft::NodeId id : world.members()) {
     const raft::Status status = world.member(id).status();
     settled_ = std::min(settled_, status.hard_state.commit);
@@ -42,7 +44,7 @@ void Past::note(const MemberState& state, Input input, const News& news) {
   // Under a changed rule, a leader can enter a term without an election.
   const bool claims_term = news.elected || (only_harm_ && state.leads);
   const auto winner = claims_term ? elections_.win(state.term, {id}) : std::nullopt;
-  if (winner && (winner->node != id || (state.member().config().fixes.has("check_causes") && !only_harm_)))
+  if (winner && (winner->node != id || (checks_causes_ && !only_harm_)))
     note_broken(Property::ElectionSafety);
   for (const auto& [term, candidate] : news.votes) {
     if (elections_.vote(id, term, {candidate})) note_broken(Property::OneVote);

@@ -47,7 +47,8 @@ class Past {
   bool logs_match(const MemberState& a, const MemberState& b) const;
 
   std::optional<sim::Property> broken_;
-  bool only_harm_;       // counts, as in sim::Checkers::report_only_harm()
+  bool only_harm_;  // counts, as in sim::Checkers::report_only_harm()
+  bool checks_causes_;
   raft::Index settled_;  // entries up to here were the same everywhere when the search began
   sim::Elections elections_;
   std::map<raft::Index, Committed> committed_;

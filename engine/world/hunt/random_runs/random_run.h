@@ -19,9 +19,9 @@ struct RandomRunPlan {
   // the cluster its own seed. Without an opening, each random run has a random cluster.
   std::optional<lab::Scenario> opening{};
   raft::Bugs bugs{};                  // of random clusters
-  int version = sim::kNewestVersion;  // of random clusters, see raft/fixes.h
+  int version = sim::kNewestVersion;  // of random clusters, see sim/fixes.h
   Target target{};
-  raft::Fixes allowed_fixes = raft::Fixes::all();  // of random clusters, see sim::WorldConfig
+  sim::Fixes allowed_fixes = sim::Fixes::all();  // of random clusters, see sim::WorldConfig
   // Applied to each random cluster; an opening must have them already. REQUIRES: they fit fallback_cluster().
   std::vector<lab::SettingChange> settings{};
   bool counts_rules = false;  // fills Coverage::rules, which takes time

@@ -17,7 +17,7 @@
 
 namespace raftarium::lab {
 
-// The newest version of the format. Earlier ones can be read, and play as before (raft/fixes.h).
+// The newest version of the format. Earlier ones can be read, and play as before (sim/fixes.h).
 inline constexpr int kScenarioVersion = sim::kNewestVersion;
 // Limits for files from others.
 inline constexpr std::size_t kMaxActions = 10'000;

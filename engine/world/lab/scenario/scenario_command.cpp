@@ -254,7 +254,7 @@ void add_fields_of(Kind kind, json::Words& fields) {
 
 sim::Command read_command(json::FieldReader& reader, const json::Json& action, const std::string& path,
                           Kind kind, const Servers& servers, int version) {
-  const bool may_keep = raft::Fixes::of_version(version).has("partial_settings");
+  const bool may_keep = sim::Fixes::of_version(version).has("partial_settings");
   sim::Command command;
   command.kind = kind;
   for (const sim::ActionField& has : sim::fields_of(kind)) {

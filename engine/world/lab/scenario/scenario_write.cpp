@@ -258,8 +258,7 @@ OrderedJson cluster_json(const sim::WorldConfig& cluster) {
   if (!sites.of_clients.empty()) json[kClientSiteField] = sites.of_clients;
   for (const RoundTrip& trip : sites.round_trips)
     json[kRoundTripsField][trip.between] = base::format_duration(trip.time_us);
-  sim::WorldConfig usual{.ordered_links =
-                             raft::Fixes::of_version(version_of(cluster)).has("ordered_links")};
+  sim::WorldConfig usual{.ordered_links = sim::Fixes::of_version(version_of(cluster)).has("ordered_links")};
   set_sites(cluster.sites, usual);
   use_dialect(cluster.base_dialect, usual);
   usual.base_dialect = sim::BaseDialect::Etcd;  // so that the dialect itself is written

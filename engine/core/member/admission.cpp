@@ -1,0 +1,387 @@
+#include "member/admission.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "base/codec.h"
+#include "base/hash.h"
+#include "base/strings.h"
+#include "base/text.h"
+
+namespace raftarium::member {
+
+using raft::NodeId;
+
+namespace {
+
+// 0 means "none" for all hashes here.
+std::uint64_t nonzero_digest(const base::Hasher& hasher) {
+  return std::max<std::uint64_t>(hasher.digest(), 1);
+}
+
+// Leaves out the addresses, which may change, and may differ between networks.
+std::uint64_t hash_of_first(const raft::Snapshot& first) {
+  base::Hasher hasher;
+  hasher.add(first.index.value(), first.term.value());
+  const raft::ConfState& members = first.conf_state;
+  for (const auto* ids :
+       {&members.voters, &members.learners, &members.voters_outgoing, &members.learners_next}) {
+    hasher.add(ids->size());
+    for (const NodeId id : std::set(ids->begin(), ids->end())) hasher.add(id.value());
+  }
+  hasher.add(first.data.view());
+  return nonzero_digest(hasher);
+}
+
+// The order of §5.4.1.
+bool is_behind(raft::EntryId a, raft::EntryId b) {
+  return std::tie(a.term, a.index) < std::tie(b.term, b.index);
+}
+
+raft::EntryId last_durable(const storage::DurableStorage& log) {
+  return {log.term(log.last_index()).term, log.last_index()};
+}
+
+std::set<NodeId> voters_of(const raft::ConfState& configuration) {
+  std::set<NodeId> voters(configuration.voters.begin(), configuration.voters.end());
+  voters.insert(configuration.voters_outgoing.begin(), configuration.voters_outgoing.end());
+  return voters;
+}
+
+// The incoming voters after a change.
+std::vector<NodeId> voters_after(const raft::ConfChange& change, std::vector<NodeId> voters) {
+  for (const raft::ConfChangeSingle& one : change.changes) {
+    if (one.type == raft::ConfChangeType::UpdateNode || one.node == raft::kNone) continue;
+    std::erase(voters, one.node);
+    if (one.type == raft::ConfChangeType::AddNode) voters.push_back(one.node);
+  }
+  return voters;
+}
+
+// Whether every majority of `voters` includes one that `counts`.
+template <class Counts>
+bool meets_every_majority(const std::vector<NodeId>& voters, const Counts& counts) {
+  return !voters.empty() &&
+         2 * static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), counts)) >= voters.size();
+}
+
+// The same for the node's configuration, and for each later one in its log, in which others may have gone on.
+template <class Counts>
+bool meets_every_quorum(const raft::RawNode& node, const Counts& counts) {
+  const raft::ConfState now = node.conf_state();
+  if (!meets_every_majority(now.voters, counts) && !meets_every_majority(now.voters_outgoing, counts))
+    return false;
+  std::vector<NodeId> voters = now.voters;
+  const raft::Index from = std::max(node.applied() + 1, node.first_index());
+  if (from > node.last_index()) return true;
+  for (const raft::Entry& entry : node.entries(from, node.last_index() + 1, raft::kNoLimit).entries) {
+    if (entry.type == raft::EntryType::Normal) continue;
+    const auto change = raft::decode_conf_change(entry.data, entry.type);
+    if (!change) return false;
+    voters = voters_after(*change, std::move(voters));
+    // A joint configuration also needs a majority of the one before it.
+    if (!change->enter_joint().enter && !meets_every_majority(voters, counts)) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+struct Admission::Note {
+  enum class Kind : std::uint8_t {
+    Greeting,  // from a new member: `origin` as it proposes it, and `first_hash`
+    Poll,
+    PollReply,  // `position`
+    Welcome,    // `origin`, and in `position` the new member's term and vote floor
+    // Why there is no welcome.
+    OtherCluster,
+    OtherFirst,
+    IdInUse,
+  };
+  Kind kind = Kind::Greeting;
+  std::uint64_t token = 0;  // of the new member
+  std::uint64_t origin = 0;
+  std::uint64_t first_hash = 0;
+  Position position{};
+
+  base::Bytes encode() const {
+    base::ByteWriter out;
+    out.u8(static_cast<std::uint8_t>(kind));
+    out.u64s(token, origin, first_hash, position.term.value(), position.last.term.value(),
+             position.last.index.value());
+    return base::Bytes(out.str());
+  }
+  // Ignores further bytes, so that a later release can add fields.
+  static std::optional<Note> decode(const raft::Message& message) {
+    if (message.entries.empty()) return std::nullopt;
+    base::ByteReader in(message.entries.front().data.view());
+    const Note note{static_cast<Kind>(in.u8()),
+                    in.u64(),
+                    in.u64(),
+                    in.u64(),
+                    {raft::Term(in.u64()), {raft::Term(in.u64()), raft::Index(in.u64())}}};
+    const bool is_valid = in.ok() && note.kind <= Kind::IdInUse && note.token != 0 &&
+                          note.position.term.value() <= raft::kMaxIndex.value();
+    return is_valid ? std::optional(note) : std::nullopt;
+  }
+};
+
+base::Status Admission::create(storage::Disk& disk, const raft::Snapshot& first, std::uint64_t token) {
+  return AdmissionFile{.is_admitted = false, .token = token, .first_hash = hash_of_first(first)}.store(
+      disk);
+}
+
+base::Result<Admission> Admission::open(const Host& host, const raft::Snapshot& first,
+                                        std::uint64_t random) {
+  const auto file = AdmissionFile::load(host.disk);
+  if (!file) return file.error();
+  Admission admission;
+  admission.id_ = host.node.id();
+  admission.random_ = random;
+  base::Hasher hasher;
+  hasher.add(host.log.identity().cluster);
+  admission.number_ = nonzero_digest(hasher);
+  const raft::Snapshot& stored = *host.log.snapshot().snapshot;
+  admission.file_ =
+      *file ? **file
+            : AdmissionFile{.first_hash = hash_of_first(stored.index <= first.index ? stored : first)};
+  if (admission.is_admitted() || !may_found(host.config, stored)) return admission;
+  for (const NodeId founder : voters_of(stored.conf_state)) admission.founders_[founder] = {};
+  admission.founders_[admission.id_].token = admission.file_.token;
+  if (auto status = admission.found_if_agreed(host); !status) return status.error();
+  admission.tick(host);
+  return admission;
+}
+
+std::string Admission::problem() const {
+  if (is_admitted() || !last_problem_.empty()) return last_problem_;
+  std::vector<std::string> missing;
+  for (const auto& [id, founder] : founders_) {
+    if (founder.token == 0) missing.push_back(base::text("member ", id));
+  }
+  const std::string joins =
+      "until the leader has added it, and half of the voters have confirmed that leader";
+  if (missing.empty()) return "this member is new, and waits " + joins;
+  return "this member is new, and waits for " + base::listed(missing) +
+         ": a new cluster begins once all voters of Options::first run. In an existing cluster, it waits " +
+         joins;
+}
+
+void Admission::send(NodeId to, const Note& note) {
+  if (unmarked_.contains(to)) return;
+  // A new member does not know the origin yet.
+  const bool is_internal = note.kind == Note::Kind::Poll || note.kind == Note::Kind::PollReply;
+  messages_.push_back({.type = raft::MessageType::MsgAdmission,
+                       .to = to,
+                       .from = id_,
+                       .entries = std::vector<raft::Entry>{{.data = note.encode()}},
+                       .cluster = is_internal ? cluster() : number_});
+}
+
+void Admission::greet(NodeId peer, const Host& host) {
+  if (peer == id_ || host.node.incarnation() == raft::kAwaitsRemoval) return;
+  send(peer, {Note::Kind::Greeting, file_.token, file_.origin, file_.first_hash});
+}
+
+void Admission::tick(const Host& host) {
+  if (!is_founding()) return;
+  for (const auto& [id, founder] : founders_) greet(id, host);
+}
+
+// On a full disk nothing changes, and the next message tries again.
+base::Status Admission::change(const AdmissionFile& file, storage::Disk& disk) {
+  if (auto status = file.store(disk); !status) return disk.is_full() ? base::Status() : status;
+  file_ = file;
+  last_problem_.clear();
+  return {};
+}
+
+base::Result<raft::Refusal> Admission::step(const raft::Message& message, const Host& host) {
+  if (message.cluster != 0) unmarked_.erase(message.from);
+  if (message.type != raft::MessageType::MsgAdmission) return on_raft_message(message, host);
+  const auto note = Note::decode(message);
+  if (!note || message.from == id_) return raft::Refusal::Malformed;
+  if (note->kind == Note::Kind::Greeting) return on_greeting(message, *note, host);
+  if (note->kind == Note::Kind::Poll || note->kind == Note::Kind::PollReply) {
+    if (!is_admitted()) return raft::Refusal::NotAdmitted;
+    if (message.cluster != cluster()) return raft::Refusal::OtherCluster;
+  } else if (is_admitted() || note->token != file_.token) {
+    return raft::Refusal::None;  // it is late, or for another disk
+  }
+  switch (note->kind) {
+    case Note::Kind::Poll: {
+      const raft::EntryId own{host.node.term_of(host.node.last_index()).term, host.node.last_index()};
+      const Position position{host.node.term(), std::max(own, vote_floor(), is_behind)};
+      send(message.from, {.kind = Note::Kind::PollReply, .token = note->token, .position = position});
+      break;
+    }
+    case Note::Kind::PollReply: {
+      const auto poll = std::find_if(polls_.begin(), polls_.end(),
+                                     [&](const auto& open) { return open.second.token == note->token; });
+      if (poll == polls_.end()) break;
+      poll->second.replies[message.from] = note->position;
+      welcome_if_safe(poll->first, host);
+      break;
+    }
+    case Note::Kind::Welcome:
+      if (auto status = on_welcome(*note, host); !status) return status.error();
+      break;
+    case Note::Kind::OtherCluster:
+    case Note::Kind::OtherFirst:
+      last_problem_ = base::text(
+          "member ", message.from, " does not admit this member, because Options::",
+          note->kind == Note::Kind::OtherFirst ? "first" : "cluster",
+          " differs. Check the addresses, or start again on a new disk with the cluster's value");
+      break;
+    default:
+      last_problem_ = base::text("member ", message.from,
+                                 " does not admit this member, because another disk has "
+                                 "taken part as member ",
+                                 id_, ". Start it on that disk, or remove it and add it again");
+  }
+  return raft::Refusal::None;
+}
+
+base::Result<raft::Refusal> Admission::on_raft_message(const raft::Message& message, const Host& host) {
+  if (message.cluster == 0 && (!is_admitted() || file_.origin != 0)) {
+    last_problem_ = base::text("this member ignores member ", message.from,
+                               ", whose messages name no cluster. Upgrade it, or let the transport carry "
+                               "Message::cluster, as raft::encode() does");
+    return raft::Refusal::OtherCluster;
+  }
+  if (is_founding() && message.cluster == file_.origin) {  // its sender has seen all founders agree
+    if (auto status = on_welcome({.origin = file_.origin}, host); !status) return status.error();
+  }
+  if (!is_admitted()) {
+    greet(message.from, host);
+    return raft::Refusal::NotAdmitted;
+  }
+  if (message.cluster == 0) {
+    unmarked_.insert(message.from);
+  } else if (message.cluster != cluster()) {
+    last_problem_ =
+        base::text("this member ignores member ", message.from,
+                   ", which belongs to another cluster. Check the addresses and the disks of both");
+    return raft::Refusal::OtherCluster;
+  }
+  return raft::Refusal::None;
+}
+
+base::Result<raft::Refusal> Admission::on_greeting(const raft::Message& message, const Note& note,
+                                                   const Host& host) {
+  const NodeId from = message.from;
+  const bool has_other_first = file_.first_hash != 0 && note.first_hash != file_.first_hash;
+  if (message.cluster != number_ || has_other_first) {
+    send(from,
+         {message.cluster != number_ ? Note::Kind::OtherCluster : Note::Kind::OtherFirst, note.token});
+    return raft::Refusal::OtherCluster;
+  }
+  if (is_founding() && founders_.contains(from)) {
+    if (std::exchange(founders_[from], {note.token, note.origin}).token != note.token) greet(from, host);
+    if (auto status = found_if_agreed(host); !status) return status.error();
+  } else if (!is_admitted()) {
+    return raft::Refusal::NotAdmitted;
+  } else if (note.origin != 0 && note.origin == file_.origin) {
+    send(from, {Note::Kind::Welcome, note.token, file_.origin});  // a founder that has missed the agreement
+  } else if (may_sponsor(from, host)) {
+    poll_voters(from, note.token, host);
+  } else if (host.node.role() == raft::Role::Leader && host.node.match(from) > raft::Index()) {
+    send(from, {Note::Kind::IdInUse, note.token});
+  }
+  return raft::Refusal::None;
+}
+
+// Founding.
+
+base::Status Admission::found_if_agreed(const Host& host) {
+  base::Hasher hasher;
+  for (const auto& [id, founder] : founders_) {
+    if (founder.token == 0) return {};
+    hasher.add(founder.token);
+  }
+  AdmissionFile proposed = file_;
+  proposed.origin = founders_[id_].origin = nonzero_digest(hasher);
+  proposed.is_admitted = std::all_of(founders_.begin(), founders_.end(), [&](const auto& founder) {
+    return founder.second.origin == proposed.origin;
+  });
+  const bool is_news = proposed.origin != file_.origin;
+  if (!is_news && !proposed.is_admitted) return {};
+  // The proposal is durable before it leaves, so that the others' agreement still counts after a restart.
+  if (auto status = change(proposed, host.disk); !status) return status;
+  if (!is_news || file_.origin != proposed.origin) return {};
+  for (const auto& [id, founder] : founders_) greet(id, host);
+  return {};
+}
+
+// Joining.
+
+// A follower leaves it to its leader, who knows whether another disk is serving under this id.
+bool Admission::may_sponsor(NodeId newcomer, const Host& host) const {
+  const raft::RawNode& node = host.node;
+  if (node.role() == raft::Role::Leader) return node.match(newcomer) == raft::Index();
+  const raft::ConfState members = node.conf_state();
+  return node.leader() == raft::kNone && members.has(newcomer) && members.has_voter(id_);
+}
+
+void Admission::poll_voters(NodeId newcomer, std::uint64_t token, const Host& host) {
+  if (Poll& poll = polls_[newcomer]; poll.token != token) poll = {token};
+  welcome_if_safe(newcomer, host);
+  if (!polls_.contains(newcomer)) return;
+  const raft::ConfState members = host.node.conf_state();
+  std::set<NodeId> asked = voters_of(members);
+  asked.insert(members.learners.begin(), members.learners.end());  // a pending change may promote them
+  for (const NodeId peer : asked) {
+    if (peer != id_ && peer != newcomer) send(peer, {Note::Kind::Poll, token});
+  }
+}
+
+void Admission::welcome_if_safe(NodeId newcomer, const Host& host) {
+  // Only durable entries, or a crash could leave the new member with a floor that no log reaches.
+  Position own{host.node.term(), last_durable(host.log)};
+  if (!may_sponsor(newcomer, host) || is_behind(own.last, vote_floor())) return;
+  const Poll& poll = polls_.at(newcomer);
+  const auto confirms = [&](NodeId voter) {
+    const auto reply = poll.replies.find(voter);
+    return voter == id_ || (reply != poll.replies.end() && !is_behind(own.last, reply->second.last));
+  };
+  if (!meets_every_quorum(host.node, confirms)) return;
+  for (const auto& [voter, position] : poll.replies) own.term = std::max(own.term, position.term);
+  send(newcomer,
+       {.kind = Note::Kind::Welcome, .token = poll.token, .origin = file_.origin, .position = own});
+  polls_.erase(newcomer);
+}
+
+base::Status Admission::on_welcome(const Note& note, const Host& host) {
+  // A predecessor may have voted in this term, so the vote is used up.
+  if (const raft::HardState state = host.log.hard_state(); note.position.term > state.term) {
+    const base::Status status = host.log.save({.hard_state = {note.position.term, id_, state.commit}});
+    if (!status) return host.log.failed() ? status : base::Status();
+  }
+  return change({true, file_.token, note.origin, file_.first_hash, note.position.last}, host.disk);
+}
+
+bool Admission::leaves_sponsors(const raft::ConfChange& change, const raft::RawNode& leader) {
+  const std::vector<NodeId> voters = voters_after(change, leader.conf_state().voters);
+  const auto has_replied = [&](NodeId voter) {
+    return voter == leader.id() || leader.match(voter) > raft::Index();
+  };
+  return voters.empty() || meets_every_majority(voters, has_replied);  // the core refuses the first
+}
+
+// Forcing.
+
+base::Status Admission::begin_new_cluster(storage::Disk& disk) {
+  base::Hasher hasher;
+  hasher.add(file_.origin, random_);
+  file_.origin = nonzero_digest(hasher);
+  file_.vote_floor = {};
+  return file_.store(disk);
+}
+
+base::Status Admission::accept_any_first(storage::Disk& disk) {
+  file_.first_hash = 0;
+  return file_.store(disk);
+}
+
+}  // namespace raftarium::member

@@ -1,0 +1,52 @@
+#include "member/startup.h"
+
+#include <string>
+
+#include "base/text.h"
+
+namespace raftarium::member {
+
+base::Result<storage::DurableStorage> open_or_create_log(const raft::Config& config, storage::Disk& disk,
+                                                         const Options& options) {
+  using storage::DurableStorage;
+  const auto refuse = [&](const char* what) {
+    return base::Error{base::text("member ", config.id, ": ", what)};
+  };
+  if (options.first == nullptr)
+    return refuse("Options::first: expected the cluster's first snapshot at every start, got null");
+  if (options.clock.now_us && options.clock.tick_us <= 0)
+    return refuse("Options::clock.tick_us: expected the time between two ticks, got none");
+  // Before the log exists, or the corrected program would no longer be at its first start.
+  if (auto status = raft::check(config); !status) return status.error();
+  if (auto status = disk.lock(); !status) return status.error();
+  const auto exists = DurableStorage::exists(disk);
+  if (!exists) return exists.error();
+  const storage::Identity identity{options.cluster, config.id};
+  if (options.must_exist) {
+    if (*exists)
+      return DurableStorage::open(disk, identity, options.wal, DurableStorage::LostSaves::Refuse);
+    return refuse(
+        "expected its log, got an empty disk; check the folder, and that its volume is mounted. If this is the "
+        "member's first start, set Options::must_exist to false for this start only. If the log is lost, remove the "
+        "member from the configuration, and add a new one");
+  }
+  // Otherwise the setting could stay in a start script, and hide the loss of the disk.
+  if (*exists) {
+    return refuse(
+        "expected an empty disk at its first start, got a log; leave Options::must_exist true at every later start");
+  }
+  // An existing cluster may have the number 0, and must be able to take new members.
+  if (options.cluster == 0 && options.needs_admission && Admission::may_found(config, *options.first)) {
+    return refuse(
+        "Options::cluster: expected a number that only this cluster's members have, got 0; draw one at random for "
+        "each new cluster");
+  }
+  // First, because a log without this file counts as admitted.
+  if (options.needs_admission) {
+    if (auto status = Admission::create(disk, *options.first, random_token()); !status)
+      return status.error();
+  }
+  return DurableStorage::create(disk, identity, options.wal, options.first);
+}
+
+}  // namespace raftarium::member
