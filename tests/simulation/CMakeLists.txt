@@ -18,7 +18,7 @@ target_link_libraries(raftarium_small_library PRIVATE raftarium_options raftariu
 raftarium_test(
   NAME simulation SWEEPS GROUP tools
   SOURCES
-    clients.cpp faults.cpp library_run.cpp library_test.cpp
+    careless_run.cpp careless_test.cpp clients.cpp faults.cpp library_run.cpp library_test.cpp
     node_process.cpp options.cpp process.cpp process_disk.cpp referee.cpp run.cpp
   DEPENDS sim bench_heap)
 target_link_libraries(raftarium-test-simulation PRIVATE raftarium_small_library)
