@@ -78,8 +78,9 @@ def test_a_value_has_at_most_one_mib(running):
 
 
 def test_a_retried_write_takes_effect_once(running):
-    for value in ("1", "2"):
-        assert running.ask(2, "PUT", "/kv/once?client=77&sequence=1", value)[0] == 200
+    first, retry, other = (running.ask(2, "PUT", "/kv/once?client=77&sequence=1", value) for value in "112")
+    assert first[0] == 200 and retry == first
+    assert other[0] == 412 and "for another command" in other[1]
     assert running.ask(1, "GET", "/kv/once")[1] == "1"
 
 

@@ -59,5 +59,8 @@ def test_a_cluster_of_an_earlier_release_starts(cluster, name, members):
     cluster.ready(members)
     for path, value in json.loads((RELEASED / f"{name}.json").read_text(encoding="utf-8")).items():
         assert [cluster.ask(member, "GET", path) for member in members] == [(200, value)] * 3, path
-    assert cluster.ask(members[1], "PUT", "/kv/once?client=7&sequence=1", "twice")[0] == 200
+    revision = cluster.status(members[2])["revision"]
+    assert cluster.ask(members[1], "PUT", "/kv/once?client=7&sequence=1", "once")[0] == 200
+    assert cluster.ask(members[1], "PUT", "/kv/once?client=7&sequence=1", "twice")[0] in (412, 504)  # after a snapshot
     assert cluster.ask(members[2], "GET", "/kv/once") == (200, "once")
+    assert cluster.status(members[2])["revision"] == revision

@@ -154,7 +154,9 @@ def test_a_forwarded_write_whose_session_may_have_expired_is_unknown(cluster, co
     def begin_sessions(first):
         connection = connect(cluster.members()[leader][0])
         for number in range(first, first + 500):
-            connection.sendall(put % (b"?client=%d&sequence=1" % number))
+            if number % 50 == 1:
+                since = cluster.status(leader)["applied"]
+            connection.sendall(put % (b"?client=%d&sequence=1&since=%d" % (number, since)))
             assert reply(connection)[0] == 200
 
     cluster.kill(follower, signal.SIGSTOP)
@@ -165,6 +167,8 @@ def test_a_forwarded_write_whose_session_may_have_expired_is_unknown(cluster, co
     finally:
         cluster.kill(follower, signal.SIGCONT)
     assert reply(client)[0] == 504
+    status, why = cluster.ask(leader, "PUT", "/kv/x?client=1&sequence=1", "")
+    assert status == 504 and "?since=N" in why
 
 
 def test_silent_connections_displace_neither_clients_nor_members_nor_files(member, connect):
