@@ -47,6 +47,7 @@ void peer(Input input) {
       at += there;
     }
     for (member.pump(output); member.wants_sync(); member.pump(output)) member.sync_now();
+    if (!output.not_understood.empty()) break;  // a leader can commit any bytes
     CHECK(!member.failure(), member.failure()->message);
     output.clear();
   }
