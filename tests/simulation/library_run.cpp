@@ -205,7 +205,11 @@ class LibraryRun : public Run {
       return force_alone<Register>();
     }
     // The comments of these fixes name the deadlocks that they prevent.
-    const bool has_changed = referee.configuration().index > setup_.first->index;
+    const auto may_apply_change = [](const Host& host) {
+      return host.runs() && host.process->applied() < host.process->state().node().commit();
+    };
+    const bool has_changed = referee.configuration().index > setup_.first->index ||
+                             std::any_of(hosts_.begin(), hosts_.end(), may_apply_change);
     if (has_changed && !has("see_successors_through")) return;
     const bool has_learners = has_changed || !setup_.first->conf_state.learners.empty();
     if (has_learners && !has("answer_older_leaders")) return;

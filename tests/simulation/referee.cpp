@@ -153,7 +153,10 @@ void Referee::finished(sim::Request request, const member::Finished& how, raft::
   if (is_dropped && request.attempts == 1 && request.command.client == 0 && !request.command.value.empty())
     dropped_.push_back(request.command);
   if (how.end != member::RequestEnd::Committed) return;
-  if (!committed_commands_.contains(kv::encode(request.command).str()))
+  kv::Command undated = request.command;  // as a follower forwards it if its log is behind `since`
+  undated.since = 1;
+  if (!committed_commands_.contains(kv::encode(request.command).str()) &&
+      !committed_commands_.contains(kv::encode(undated).str()))
     fail(at, text("acknowledges request ", request.id, ", which is not committed"));
   if (how.entry.index.is_zero()) return;
   request.index = how.entry.index;

@@ -20,6 +20,13 @@ std::uint64_t nonzero_digest(const base::Hasher& hasher) {
   return std::max<std::uint64_t>(hasher.digest(), 1);
 }
 
+constexpr std::uint64_t kNumberBits = ~std::uint64_t{0} << 32U;
+
+// An origin shares its upper half with the hash of the cluster's number.
+std::uint64_t origin_of(std::uint64_t number, const base::Hasher& random) {
+  return std::max<std::uint64_t>((number & kNumberBits) | (random.digest() & ~kNumberBits), 1);
+}
+
 // Leaves out the addresses, which may change, and may differ between networks.
 std::uint64_t hash_of_first(const raft::Snapshot& first) {
   base::Hasher hasher;
@@ -41,6 +48,10 @@ bool is_behind(raft::EntryId a, raft::EntryId b) {
 
 raft::EntryId last_durable(const storage::DurableStorage& log) {
   return {log.term(log.last_index()).term, log.last_index()};
+}
+
+raft::EntryId last_of_log(const raft::RawNode& node) {
+  return {node.term_of(node.last_index()).term, node.last_index()};
 }
 
 std::set<NodeId> voters_of(const raft::ConfState& configuration) {
@@ -90,7 +101,7 @@ bool meets_every_quorum(const raft::RawNode& node, const Counts& counts) {
 
 struct Admission::Note {
   enum class Kind : std::uint8_t {
-    Greeting,  // from a new member: `origin` as it proposes it, and `first_hash`
+    Greeting,  // from a new member: `origin` as it proposes it, `first_hash`, and `position`
     Poll,
     PollReply,  // `position`
     Welcome,    // `origin`, and in `position` the new member's term and vote floor
@@ -127,9 +138,13 @@ struct Admission::Note {
   }
 };
 
-base::Status Admission::create(storage::Disk& disk, const raft::Snapshot& first, std::uint64_t token) {
-  return AdmissionFile{.is_admitted = false, .token = token, .first_hash = hash_of_first(first)}.store(
-      disk);
+base::Status Admission::create(storage::Disk& disk, const raft::Config& config,
+                               const raft::Snapshot& first) {
+  const AdmissionFile file{.is_admitted = false,
+                           .token = random_token(),
+                           .first_hash = hash_of_first(first),
+                           .may_found = may_found(config, first)};
+  return file.store(disk);
 }
 
 base::Result<Admission> Admission::open(const Host& host, const raft::Snapshot& first,
@@ -146,7 +161,8 @@ base::Result<Admission> Admission::open(const Host& host, const raft::Snapshot& 
   admission.file_ =
       *file ? **file
             : AdmissionFile{.first_hash = hash_of_first(stored.index <= first.index ? stored : first)};
-  if (admission.is_admitted() || !may_found(host.config, stored)) return admission;
+  if (admission.is_admitted() || !admission.file_.may_found || !may_found(host.config, stored))
+    return admission;
   for (const NodeId founder : voters_of(stored.conf_state)) admission.founders_[founder] = {};
   admission.founders_[admission.id_].token = admission.file_.token;
   if (auto status = admission.found_if_agreed(host); !status) return status.error();
@@ -181,7 +197,8 @@ void Admission::send(NodeId to, const Note& note) {
 
 void Admission::greet(NodeId peer, const Host& host) {
   if (peer == id_ || host.node.incarnation() == raft::kAwaitsRemoval) return;
-  send(peer, {Note::Kind::Greeting, file_.token, file_.origin, file_.first_hash});
+  send(peer,
+       {Note::Kind::Greeting, file_.token, file_.origin, file_.first_hash, {{}, last_durable(host.log)}});
 }
 
 void Admission::tick(const Host& host) {
@@ -211,8 +228,7 @@ base::Result<raft::Refusal> Admission::step(const raft::Message& message, const 
   }
   switch (note->kind) {
     case Note::Kind::Poll: {
-      const raft::EntryId own{host.node.term_of(host.node.last_index()).term, host.node.last_index()};
-      const Position position{host.node.term(), std::max(own, vote_floor(), is_behind)};
+      const Position position{host.node.term(), std::max(last_of_log(host.node), vote_floor(), is_behind)};
       send(message.from, {.kind = Note::Kind::PollReply, .token = note->token, .position = position});
       break;
     }
@@ -260,6 +276,12 @@ base::Result<raft::Refusal> Admission::on_raft_message(const raft::Message& mess
   if (message.cluster == 0) {
     unmarked_.insert(message.from);
   } else if (message.cluster != cluster()) {
+    if (has_founded_by_mistake(message, host)) {
+      return base::Error{base::text(
+          "member ", id_, " has founded a cluster alone, but member ", message.from,
+          " leads one with the same number and counts it as a member. To join that one, start on a new disk with "
+          "Config::incarnation = raft::Epoch(1), or with a new id")};
+    }
     last_problem_ =
         base::text("this member ignores member ", message.from,
                    ", which belongs to another cluster. Check the addresses and the disks of both");
@@ -271,7 +293,9 @@ base::Result<raft::Refusal> Admission::on_raft_message(const raft::Message& mess
 base::Result<raft::Refusal> Admission::on_greeting(const raft::Message& message, const Note& note,
                                                    const Host& host) {
   const NodeId from = message.from;
-  const bool has_other_first = file_.first_hash != 0 && note.first_hash != file_.first_hash;
+  const bool has_other_first = file_.first_hash != 0
+                                   ? note.first_hash != file_.first_hash
+                                   : note.position.last.index + 1 >= host.log.first_index();
   if (message.cluster != number_ || has_other_first) {
     send(from,
          {message.cluster != number_ ? Note::Kind::OtherCluster : Note::Kind::OtherFirst, note.token});
@@ -301,7 +325,7 @@ base::Status Admission::found_if_agreed(const Host& host) {
     hasher.add(founder.token);
   }
   AdmissionFile proposed = file_;
-  proposed.origin = founders_[id_].origin = nonzero_digest(hasher);
+  proposed.origin = founders_[id_].origin = origin_of(number_, hasher);
   proposed.is_admitted = std::all_of(founders_.begin(), founders_.end(), [&](const auto& founder) {
     return founder.second.origin == proposed.origin;
   });
@@ -312,6 +336,15 @@ base::Status Admission::found_if_agreed(const Host& host) {
   if (!is_news || file_.origin != proposed.origin) return {};
   for (const auto& [id, founder] : founders_) greet(id, host);
   return {};
+}
+
+// The only voter of Options::first asks nobody, so its replacement founds a cluster again.
+bool Admission::has_founded_by_mistake(const raft::Message& stranger, const Host& host) const {
+  base::Hasher alone;
+  alone.add(file_.token);
+  return stranger.type == raft::MessageType::MsgHeartbeat &&
+         ((stranger.cluster ^ number_) & kNumberBits) == 0 && file_.origin == origin_of(number_, alone) &&
+         voters_of(host.node.conf_state()).size() == 1;
 }
 
 // Joining.
@@ -325,7 +358,10 @@ bool Admission::may_sponsor(NodeId newcomer, const Host& host) const {
 }
 
 void Admission::poll_voters(NodeId newcomer, std::uint64_t token, const Host& host) {
-  if (Poll& poll = polls_[newcomer]; poll.token != token) poll = {token};
+  Poll& poll = polls_[newcomer];
+  if (poll.token != token) poll = {token};
+  if (host.node.role() == raft::Role::Leader && (!poll.leader || poll.leader->term != host.node.term()))
+    poll.leader = {host.node.term(), last_of_log(host.node)};
   welcome_if_safe(newcomer, host);
   if (!polls_.contains(newcomer)) return;
   const raft::ConfState members = host.node.conf_state();
@@ -341,11 +377,18 @@ void Admission::welcome_if_safe(NodeId newcomer, const Host& host) {
   Position own{host.node.term(), last_durable(host.log)};
   if (!may_sponsor(newcomer, host) || is_behind(own.last, vote_floor())) return;
   const Poll& poll = polls_.at(newcomer);
+  const bool leads = host.node.role() == raft::Role::Leader;
+  if (leads && (!poll.leader || poll.leader->term != own.term || is_behind(own.last, poll.leader->last)))
+    return;
   const auto confirms = [&](NodeId voter) {
+    if (voter == id_) return true;
     const auto reply = poll.replies.find(voter);
-    return voter == id_ || (reply != poll.replies.end() && !is_behind(own.last, reply->second.last));
+    if (reply == poll.replies.end() || is_behind(own.last, reply->second.last)) return false;
+    // If only the leader had the floor's entry, its loss could leave no candidate that the new member votes for.
+    return !leads || host.node.match(voter) >= poll.leader->last.index;
   };
   if (!meets_every_quorum(host.node, confirms)) return;
+  if (leads) own.last = poll.leader->last;  // no predecessor has seen a later entry
   for (const auto& [voter, position] : poll.replies) own.term = std::max(own.term, position.term);
   send(newcomer,
        {.kind = Note::Kind::Welcome, .token = poll.token, .origin = file_.origin, .position = own});
@@ -358,7 +401,8 @@ base::Status Admission::on_welcome(const Note& note, const Host& host) {
     const base::Status status = host.log.save({.hard_state = {note.position.term, id_, state.commit}});
     if (!status) return host.log.failed() ? status : base::Status();
   }
-  return change({true, file_.token, note.origin, file_.first_hash, note.position.last}, host.disk);
+  return change({true, file_.token, note.origin, file_.first_hash, note.position.last, file_.may_found},
+                host.disk);
 }
 
 bool Admission::leaves_sponsors(const raft::ConfChange& change, const raft::RawNode& leader) {
@@ -374,7 +418,7 @@ bool Admission::leaves_sponsors(const raft::ConfChange& change, const raft::RawN
 base::Status Admission::begin_new_cluster(storage::Disk& disk) {
   base::Hasher hasher;
   hasher.add(file_.origin, random_);
-  file_.origin = nonzero_digest(hasher);
+  file_.origin = origin_of(number_, hasher);
   file_.vote_floor = {};
   return file_.store(disk);
 }

@@ -45,7 +45,7 @@ class Admission {
     return first.conf_state.has_voter(config.id) && config.incarnation.is_zero();
   }
   // Call at the first start, before the log exists.
-  static base::Status create(storage::Disk& disk, const raft::Snapshot& first, std::uint64_t token);
+  static base::Status create(storage::Disk& disk, const raft::Config& config, const raft::Snapshot& first);
   // Call at every start. `random`: from random_token().
   static base::Result<Admission> open(const Host& host, const raft::Snapshot& first, std::uint64_t random);
 
@@ -62,7 +62,7 @@ class Admission {
     return message.cluster != cluster() || !is_admitted() || !unmarked_.empty() ||
            message.type == raft::MessageType::MsgAdmission;
   }
-  // Returns why the core must not get the message, if it is one of Raft. Fails if the disk does.
+  // Returns why the core must not get the message, if it is one of Raft. Fails if the member must stop.
   base::Result<raft::Refusal> step(const raft::Message& message, const Host& host);
   void tick(const Host& host);
   // Messages to send.
@@ -85,6 +85,7 @@ class Admission {
   };
   struct Poll {
     std::uint64_t token = 0;
+    std::optional<Position> leader{};  // this member's when the poll began, if it led
     std::map<raft::NodeId, Position> replies{};
   };
   struct Founder {
@@ -98,6 +99,7 @@ class Admission {
   base::Result<raft::Refusal> on_raft_message(const raft::Message& message, const Host& host);
   base::Result<raft::Refusal> on_greeting(const raft::Message& message, const Note& note, const Host& host);
   base::Status found_if_agreed(const Host& host);
+  bool has_founded_by_mistake(const raft::Message& stranger, const Host& host) const;
   base::Status on_welcome(const Note& note, const Host& host);
   void poll_voters(raft::NodeId newcomer, std::uint64_t token, const Host& host);
   void welcome_if_safe(raft::NodeId newcomer, const Host& host);

@@ -15,6 +15,8 @@ namespace {
 
 constexpr std::uint64_t kAdmissionMagic = 0x544d444154464152;  // "RAFTADMT"
 constexpr std::uint32_t kAdmissionVersion = 1;
+constexpr std::uint32_t kAdmittedFlag = 1;
+constexpr std::uint32_t kFounderFlag = 2;
 constexpr std::size_t kMaxAdmissionBytes = 512;
 
 std::uint32_t crc_of(std::string_view bytes) {
@@ -32,8 +34,13 @@ base::Result<std::optional<AdmissionFile>> decode_admission(std::string_view byt
     return base::Error{base::text(kAdmissionFileName, "+8: unknown format version: expected ",
                                   kAdmissionVersion, ", got ", version, "; use the release that wrote it")};
   }
-  return std::optional(AdmissionFile{
-      in.u32() != 0, in.u64(), in.u64(), in.u64(), {raft::Term(in.u64()), raft::Index(in.u64())}});
+  const std::uint32_t flags = in.u32();
+  return std::optional(AdmissionFile{(flags & kAdmittedFlag) != 0,
+                                     in.u64(),
+                                     in.u64(),
+                                     in.u64(),
+                                     {raft::Term(in.u64()), raft::Index(in.u64())},
+                                     (flags & kFounderFlag) != 0});
 }
 
 }  // namespace
@@ -56,7 +63,7 @@ base::Status AdmissionFile::store(storage::Disk& disk) const {
   base::ByteWriter out;
   out.u64(kAdmissionMagic);
   out.u32(kAdmissionVersion);
-  out.u32(is_admitted ? 1 : 0);
+  out.u32((is_admitted ? kAdmittedFlag : 0) | (may_found ? kFounderFlag : 0));
   out.u64s(token, origin, first_hash, vote_floor.term.value(), vote_floor.index.value());
   out.u32(crc_of(out.str()));
   return storage::replace_file(disk, kAdmissionFileName, out.str());

@@ -18,8 +18,9 @@ struct AdmissionFile {
   std::uint64_t token = 0;  // a random number that names this disk
   // Names the cluster; 0 if only Options::cluster does. Before admission: the one that a first member has proposed.
   std::uint64_t origin = 0;
-  std::uint64_t first_hash = 0;  // of Options::first; 0: a new member may have any
+  std::uint64_t first_hash = 0;  // of Options::first; 0: a new member may have any older than the log
   raft::EntryId vote_floor{};    // see raft::RawNode::set_vote_floor()
+  bool may_found = false;        // as of its first start
 
   // Returns nullopt if there is no file.
   static base::Result<std::optional<AdmissionFile>> load(storage::Disk& disk);

@@ -14,7 +14,8 @@
 //   }
 //
 // After a disk error, or at a committed entry that it cannot decode, the member does nothing more. failure() returns
-// the error. To copy a member, copy its disk too, and rebind() the new member to the new disk.
+// the error. To copy a member, copy its disk too, and rebind() the new member to the new disk. Of two members that
+// share a Disk, only the one that starts last or acts first goes on.
 //
 // Every function that can reach the state machine is noexcept, because a step that is left halfway cannot be resumed.
 
@@ -183,7 +184,8 @@ class BasicMember {
   // it has never been admitted. REQUIRES: running().
   base::Status force_alone() noexcept;
   // Makes a snapshot of everything that is committed, and stops the member. After restart() its log begins behind that
-  // snapshot, so every new member gets a snapshot, whatever its own Options::first says. REQUIRES: running().
+  // snapshot, so every new member gets a snapshot. A sole member that has committed anything then admits members with
+  // any Options::first that is older than the snapshot. REQUIRES: running().
   base::Status replace_log_by_snapshot() noexcept;
   // The error because of which a running member does nothing more, or nullopt.
   const std::optional<base::Error>& failure() const { return failure_; }
@@ -278,7 +280,7 @@ class BasicMember {
   storage::Wal::SyncTicket begin_sync();
   // Runs the ticket if the caller has not. Ignores one that is finished already, or from before a crash.
   void finish_sync(const storage::Wal::SyncTicket& ticket, const base::Status& result) noexcept;
-  // Syncs in one call.
+  // Syncs in one call, if wants_sync().
   void sync_now();
 
   // Sends all trace points to `tracer` from now on, also after restarts. A tracer that wants only decisions gets those
@@ -373,7 +375,9 @@ class BasicMember {
     std::optional<LeaseClock> lease{};
     std::optional<std::int64_t> no_lease_until_us{};  // because of a peer that does not honour it
     std::shared_ptr<storage::Wal::SyncTicket::Receipt> open_sync{};
-    bool wants_campaign = false;  // once it is admitted
+    bool wants_campaign = false;   // once it is admitted
+    std::uint64_t disk_steps = 0;  // see storage::Disk::steps()
+    int early_ticks = 0;           // in a row, up to Config::election_ticks
   };
   struct Proposal {
     raft::Refusal refusal = raft::Refusal::None;
@@ -436,6 +440,8 @@ class BasicMember {
   // member_guards_inl.h
   bool is_guarded() const { return !simulated_; }
   base::Status start_guards();
+  // Call before anything that may write or send. Stops this member if another one has used its disk.
+  bool keeps_disk();
   Admission::Host as_host() { return {config_, *disk_, storage_, *node_}; }
   // Returns nullopt if the core may have the message.
   std::optional<raft::Refusal> screen(const raft::Message& message);
@@ -445,6 +451,8 @@ class BasicMember {
   // Returns whether the core gets this tick.
   bool counts_tick();
   std::uint32_t honoured_lease_us() const;
+  // Why a snapshot that the owner reports as written cannot be used.
+  base::Status check_written(const raft::Snapshot& snapshot);
 
   // member_seam_inl.h
   storage::Save what_to_save(raft::Message& work, bool must_sync);

@@ -294,7 +294,7 @@ auto BasicMember<M>::try_to_propose(const Command& command) -> Proposal {
     if (!is_too_large<M>(command)) return {Refusal::NotUnderstood, status.error().message};
     return {Refusal::TooLarge, "the command is too large: " + status.error().message};
   }
-  auto data = is_guarded() ? SessionGuard<M>::encode(command)
+  auto data = is_guarded() ? SessionGuard<M>::encode(command, *node_)
                            : no_throw("encode()", [&] { return M::encode(command); });
   if (!data) return {Refusal::NotUnderstood, data.error().message};
   if (data->empty())
@@ -407,8 +407,9 @@ Ticket BasicMember<M>::read(ReadMode mode, const Query& query) noexcept {
 
 template <StateMachine M>
 bool BasicMember<M>::tick() noexcept {
-  bool something = (!is_guarded() || counts_tick()) && node_->tick();
   requests_.tick();
+  if (!keeps_disk()) return true;
+  bool something = (!is_guarded() || counts_tick()) && node_->tick();
   // Requests or answers may be lost, so repeat them.
   if (++ticks_ >= static_cast<std::uint64_t>(config_.election_ticks)) {
     ticks_ = 0;
@@ -416,7 +417,7 @@ bool BasicMember<M>::tick() noexcept {
     something = write_waiting() || something;
     something = retry_joiner_snapshot() || something;
   }
-  return something || admission_.has_messages() || !requests_.is_quiet();
+  return something || admission_.has_messages() || !requests_.is_quiet() || (failure_ && is_guarded());
 }
 
 // Whether a read can be started. A leader must first commit in its term to know what is committed (§8; etcd 7331).
@@ -591,6 +592,7 @@ void BasicMember<M>::report_reconnected(raft::NodeId peer) noexcept {
 // Ready. Doing this work can cause more, so the loop runs until the core has none.
 template <StateMachine M>
 void BasicMember<M>::pump(Output& output) noexcept {
+  if (!keeps_disk()) answers_.clear();
   forget(kForgottenAtATime);
   const std::size_t earlier_messages = output.messages.size();
   if (owes_snapshot() && !failure_) make_snapshot(output);

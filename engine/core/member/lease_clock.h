@@ -31,13 +31,17 @@ class LeaseClock {
            now_us - ticked_at_us_[(ticks_ - length) % ticked_at_us_.size()] < lease_us();
   }
 
+  bool has_gone_back(std::int64_t now_us) const {
+    return ticks_ > 0 && now_us < ticked_at_us_[(ticks_ - 1) % ticked_at_us_.size()];
+  }
+
   // Call for each tick, with a time that was read before it.
   void tick(std::int64_t now_us) { ticked_at_us_[ticks_++ % ticked_at_us_.size()] = now_us; }
 
   // Whether `node` has a lease at `now_us`. Read that time after the request has arrived.
   bool holds(const raft::RawNode& node, std::int64_t now_us) const {
     // The change may leave a sole voter, which campaign() lets elect itself right after a restart.
-    if (raft::is_changing_members(node)) return false;
+    if (raft::is_changing_members(node) || has_gone_back(now_us)) return false;
     const int left = raft::lease_ticks_left(node);
     const int length = static_cast<int>(ticked_at_us_.size()) - 1;
     // The heartbeat that a quorum has confirmed was sent after the tick that is `age` ticks old.

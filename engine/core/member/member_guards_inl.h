@@ -11,11 +11,16 @@
 #include <vector>
 
 #include "member/basic_member.h"
+#include "storage/snapshot_file.h"
 
 namespace raftarium::member {
 
+inline constexpr std::uint64_t kOutdatedSteps = std::numeric_limits<std::uint64_t>::max();
+
 template <StateMachine M>
 base::Status BasicMember<M>::start_guards() {
+  guards_.disk_steps = ++disk_->steps();
+  storage_.note_every_sync();
   auto admission = Admission::open(as_host(), *options_.first, random_);
   if (!admission) return admission.error();
   admission_ = std::move(*admission);
@@ -28,8 +33,35 @@ template <StateMachine M>
 std::string BasicMember<M>::problem() const {
   if (failure_) return failure_->message;
   if (!node_ || node_->leader() != raft::kNone) return {};
+  if (guards_.early_ticks == config_.election_ticks)
+    return "there is no leader, and this member ignores ticks that come faster than Options::clock allows";
   const std::string why = admission_.problem();
   return why.empty() || !is_admitted() ? why : "there is no leader, and " + why;
+}
+
+// Disks.
+
+template <StateMachine M>
+bool BasicMember<M>::keeps_disk() {
+  if (!is_guarded()) return true;
+  if (guards_.disk_steps == disk_->steps()) [[likely]] {
+    guards_.disk_steps = ++disk_->steps();
+    return true;
+  }
+  guards_.disk_steps = kOutdatedSteps;
+  fail(
+      {"member " + std::to_string(id().value()) +
+       ": another member has used its disk, or the disk was replaced; start one member on each disk, and do not "
+       "copy it"});
+  return false;
+}
+
+template <StateMachine M>
+base::Status BasicMember<M>::check_written(const raft::Snapshot& snapshot) {
+  if (!is_guarded()) return {};
+  const auto file = storage::SnapshotFile::open(*disk_, {snapshot.term, snapshot.index}, identity());
+  if (!file) return base::Error{"expected the snapshot in the member's folder: " + file.error().message};
+  return {};
 }
 
 // Admission.
@@ -37,7 +69,7 @@ std::string BasicMember<M>::problem() const {
 template <StateMachine M>
 std::optional<raft::Refusal> BasicMember<M>::screen(const raft::Message& message) {
   using raft::MessageType;
-  if (failure_) return raft::Refusal::Stopped;
+  if (failure_ || !keeps_disk()) return raft::Refusal::Stopped;
   // The core would take these for the results of its own disk.
   if (raft::is_storage_thread(message.from)) return refuse(message, raft::Refusal::Malformed);
   if (message.to != id()) return refuse(message, raft::Refusal::OtherMember);
@@ -105,7 +137,14 @@ bool BasicMember<M>::counts_tick() {
   }
   if (!guards_.lease) return true;
   const std::int64_t now_us = options_.clock.now_us();
-  if (guards_.lease->is_early(now_us)) return false;
+  if (guards_.lease->has_gone_back(now_us)) {
+    fail({"member " + std::to_string(id().value()) +
+          ": Options::clock has gone back; use a clock that never does, such as CLOCK_BOOTTIME"});
+    return false;
+  }
+  const bool is_early = guards_.lease->is_early(now_us);
+  guards_.early_ticks = is_early ? std::min(guards_.early_ticks + 1, config_.election_ticks) : 0;
+  if (is_early) return false;
   guards_.lease->tick(now_us);
   return true;
 }

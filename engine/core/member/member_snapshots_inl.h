@@ -60,16 +60,19 @@ void BasicMember<M>::finish_snapshot(const SnapshotWork& work, const base::Resul
                                      Output& output) {
   RAFTARIUM_CHECK(snapshot_begun_, "no snapshot was begun");
   snapshot_begun_ = false;
-  if (failure_) return;
+  if (failure_ || !keeps_disk()) return;
   // A leader may have sent a newer snapshot in the meantime, which may still wait for its sync.
   const bool is_newest = !received_ && work.snapshot.index > storage_.snapshot().snapshot->index;
-  if (is_newest && written) {
+  const base::Status status = !written    ? written.error()
+                              : is_newest ? check_written(work.snapshot)
+                                          : base::Status();
+  if (is_newest && status) {
     raft::Snapshot snapshot = work.snapshot;
     snapshot.stored_bytes = *written;
     note_snapshot(work.snapshot.index, *written, storage_.adopt_snapshot(std::move(snapshot)), output);
     want_sync();  // old files are needed until the snapshot's mark is durable
   } else if (is_newest) {
-    note_snapshot(work.snapshot.index, 0, written.error(), output);
+    note_snapshot(work.snapshot.index, 0, status, output);
   }
   // Check for new members again, because they may still need a snapshot.
   joiner_waits_ = false;
@@ -79,7 +82,7 @@ void BasicMember<M>::finish_snapshot(const SnapshotWork& work, const base::Resul
 template <StateMachine M>
 bool BasicMember<M>::make_snapshot(Output& output) noexcept {
   joiner_waits_ = false;  // after a failure, retry_joiner_snapshot() sets it again
-  return save_snapshot(node_->applied(), machine_, output);
+  return keeps_disk() && save_snapshot(node_->applied(), machine_, output);
 }
 
 template <StateMachine M>
@@ -95,7 +98,7 @@ base::Status BasicMember<M>::replace_log_by_snapshot() noexcept {
     status = base::Error{output.refused_snapshots.empty() ? "committed entries still wait for the disk"
                                                           : output.refused_snapshots.back()};
   } else if (is_guarded() && options_.needs_admission && is_admitted() &&
-             node_->conf_state() == raft::ConfState{.voters = {id()}}) {
+             applied_ > options_.first->index && node_->conf_state() == raft::ConfState{.voters = {id()}}) {
     status = admission_.accept_any_first(*disk_);
   }
   crash();

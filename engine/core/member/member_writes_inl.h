@@ -85,6 +85,7 @@ bool BasicMember<M>::write_waiting() {
 // Releases the answers of the oldest writes that are durable or need no sync.
 template <StateMachine M>
 void BasicMember<M>::release_writes() {
+  const raft::Index applied_before = applied_;
   std::size_t done = 0;
   for (; done < writes_.size(); ++done) {
     Write& write = writes_[done];
@@ -112,6 +113,9 @@ void BasicMember<M>::release_writes() {
     }
   }
   writes_.erase(writes_.begin(), writes_.begin() + static_cast<std::ptrdiff_t>(done));
+  // One sync can cover many snapshots of the leader. After an error, the next snapshot tries again.
+  if (applied_ != applied_before && is_guarded() && !options_.snapshot.beside)
+    static_cast<void>(storage_.remove_old_files());
 }
 
 template <StateMachine M>
@@ -121,6 +125,7 @@ storage::Wal::SyncTicket BasicMember<M>::begin_sync() {
   storage::Wal::SyncTicket ticket = storage_.begin_sync();
   if (is_guarded()) {
     if (!ticket.receipt) ticket.receipt = std::make_shared<storage::Wal::SyncTicket::Receipt>();
+    ticket.own_disk = disk_;
     guards_.open_sync = ticket.receipt;
   }
   return ticket;
@@ -129,7 +134,7 @@ storage::Wal::SyncTicket BasicMember<M>::begin_sync() {
 template <StateMachine M>
 void BasicMember<M>::finish_sync(const storage::Wal::SyncTicket& ticket,
                                  const base::Status& result) noexcept {
-  if (is_guarded() && (!syncing_ || ticket.receipt != guards_.open_sync)) return;
+  if (is_guarded() && (!syncing_ || ticket.receipt != guards_.open_sync || !keeps_disk())) return;
   RAFTARIUM_CHECK(syncing_, "no sync is under way");
   syncing_ = false;
   if (auto status = storage_.finish_sync(ticket, result); !status) return fail(status.error());
@@ -138,6 +143,7 @@ void BasicMember<M>::finish_sync(const storage::Wal::SyncTicket& ticket,
 
 template <StateMachine M>
 void BasicMember<M>::sync_now() {
+  if (!wants_sync()) return;
   const storage::Wal::SyncTicket ticket = begin_sync();
   finish_sync(ticket, ticket.run(*disk_));
 }

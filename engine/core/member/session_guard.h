@@ -5,10 +5,11 @@
 // the second one's command for a repetition. So the member remembers a hash of each client's last command. That is no
 // part of the replicated state: it changes what a client is told, and never what is applied.
 
+#include <algorithm>
 #include <concepts>
 #include <cstdint>
 #include <map>
-#include <optional>
+#include <string>
 #include <utility>
 
 #include "base/hash.h"
@@ -24,15 +25,32 @@ class SessionGuard {
   using Command = typename M::Command;
   static constexpr bool kIsStore = std::derived_from<M, StoreMachine>;
 
-  // The bytes to propose, or why the command would be unsafe.
-  static base::Result<base::Bytes> encode(const Command& command) {
+  static_assert(
+      !requires(const Command& command) { M::session_of(command); } ||
+          requires(const M& machine) { machine.last_of(std::uint64_t{0}); },
+      "a state machine with session_of() also needs last_of(), or a member could acknowledge a command that was not "
+      "applied");
+
+  // The bytes for `node` to propose, or why the command would be unsafe.
+  static base::Result<base::Bytes> encode(const Command& command, const raft::RawNode& node) {
+    const Session session = session_of<M>(command);
+    if (session.client != 0 && session.sequence == 0) {
+      return base::Error{
+          std::string(kIsStore ? "kv::Command" : "Session") +
+          "::sequence: expected a number from 1 that grows with each new command of this client, got 0"};
+    }
     if constexpr (kIsStore) {
-      if (command.client != 0 && command.sequence == 0) {
-        return base::Error{
-            "kv::Command::sequence: expected a number from 1 that grows with each new command of this client, "
-            "got 0"};
+      if (command.client == 0 && command.sequence != 0)
+        return base::Error{"kv::Command::client: expected a number from 1 with a sequence number, got 0"};
+      const bool is_ahead =
+          command.client != 0 && command.since > std::max<std::uint64_t>(node.last_index().value(), 1);
+      if (is_ahead && node.role() == raft::Role::Leader) {
+        return base::Error{"kv::Command::since: expected a member's applied(), at most " +
+                           std::to_string(node.last_index().value()) + ", got " +
+                           std::to_string(command.since)};
       }
-      if (command.client != 0 && command.since == 0) {
+      // A follower cannot tell whether it only lags behind.
+      if (is_ahead || (command.client != 0 && command.since == 0)) {
         Command dated = command;
         dated.since = 1;
         return M::encode(dated);
@@ -54,17 +72,11 @@ class SessionGuard {
     const std::uint64_t hash = hash_of(data);
     const Seen* const seen = find(session.client);
     const auto last = last_of(machine, session.client);
-    std::optional<std::uint64_t> used;
-    if constexpr (requires { machine.last_of(session.client); }) {
-      if (last) used = last->sequence;
-    } else if (seen != nullptr) {
-      used = seen->sequence;
-    }
-    if (!used || *used < session.sequence) {
+    if (!last || last->sequence < session.sequence) {
       note(session.client, {session.sequence, hash});
       return {hash};
     }
-    if (*used > session.sequence) return {hash, raft::Refusal::SequencePassed};
+    if (last->sequence > session.sequence) return {hash, raft::Refusal::SequencePassed};
     if (seen != nullptr && seen->sequence == session.sequence) {
       const Seen first = *seen;
       note(session.client, first);

@@ -12,12 +12,12 @@ base::Result<storage::DurableStorage> open_or_create_log(const raft::Config& con
   const auto refuse = [&](const char* what) {
     return base::Error{base::text("member ", config.id, ": ", what)};
   };
+  // Before the log exists, or the corrected program would no longer be at its first start.
+  if (auto status = raft::check(config); !status) return status.error();
   if (options.first == nullptr)
     return refuse("Options::first: expected the cluster's first snapshot at every start, got null");
   if (options.clock.now_us && options.clock.tick_us <= 0)
     return refuse("Options::clock.tick_us: expected the time between two ticks, got none");
-  // Before the log exists, or the corrected program would no longer be at its first start.
-  if (auto status = raft::check(config); !status) return status.error();
   if (auto status = disk.lock(); !status) return status.error();
   const auto exists = DurableStorage::exists(disk);
   if (!exists) return exists.error();
@@ -43,8 +43,7 @@ base::Result<storage::DurableStorage> open_or_create_log(const raft::Config& con
   }
   // First, because a log without this file counts as admitted.
   if (options.needs_admission) {
-    if (auto status = Admission::create(disk, *options.first, random_token()); !status)
-      return status.error();
+    if (auto status = Admission::create(disk, config, *options.first); !status) return status.error();
   }
   return DurableStorage::create(disk, identity, options.wal, options.first);
 }

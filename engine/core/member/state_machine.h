@@ -35,7 +35,7 @@
 //     message has its size (raft::Snapshot::stored_bytes), and the owner copies the file before it delivers the
 //     message: BasicMember::step(). Without the file the snapshot is refused, which Output::refused_snapshots reports.
 //
-// Optional functions. Each works without the others:
+// Optional functions. Each works without the others, except that session_of() needs last_of():
 //   static base::Status check(const Command&)        whether the machine accepts it; called before proposing
 //   static bool is_too_large(const Command&)         whether the machine refuses it for its size
 //   void skip_to(std::uint64_t index)                entries up to `index` do not concern the machine
@@ -60,7 +60,7 @@ namespace raftarium::member {
 
 struct Nothing {};
 
-// Identifies a client's command. A client sends one command at a time, with growing numbers.
+// Identifies a client's command. A client sends one command at a time, with growing numbers from 1.
 struct Session {
   std::uint64_t client = 0;  // 0: no session
   std::uint64_t sequence = 0;

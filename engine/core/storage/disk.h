@@ -77,6 +77,12 @@ class Disk {
 
   // Locks out other processes until this one ends or the Disk is destroyed.
   virtual base::Status lock() = 0;
+
+  // Counts the steps of the member that uses this object. Any other member, such as a copy, then has an outdated count.
+  std::uint64_t& steps() { return steps_; }
+
+ private:
+  std::uint64_t steps_ = 0;
 };
 
 // Replaces a small file atomically and durably: a crash leaves either the old or the new contents.

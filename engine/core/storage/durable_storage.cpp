@@ -115,7 +115,12 @@ base::Status DurableStorage::repeat_votes() {
   const raft::HardState& state = hard_state();
   VoteRecord record = votes_->newest();
   const std::uint64_t durable = wal_.durable_save();
-  if (record.term == state.term && record.vote == state.vote && record.save <= durable) return {};
+  if (record.term == state.term && record.vote == state.vote && record.save <= durable) {
+    // Nothing depends on this write, and the next sync repeats it.
+    if (noted_save_ && std::exchange(*noted_save_, durable) != durable)
+      static_cast<void>(votes_->note_durable(durable));
+    return {};
+  }
   record.term = state.term;
   record.vote = state.vote;
   record.save = durable;

@@ -47,7 +47,7 @@ struct OpenReport {
   Mark snapshot;                      // the state starts from this one
   std::uint64_t saves = 0;            // number of saves that were read
   // Number of saves that had been durable and are missing, so that acknowledged entries may be lost. No crash does
-  // that. Counts only saves up to the last start or change of term or vote.
+  // that. Without note_every_sync(), counts only saves up to the last start or change of term or vote.
   std::uint64_t lost_saves = 0;
   std::uint64_t records = 0;
 };
@@ -96,6 +96,9 @@ class DurableStorage : public raft::Storage {
   // `at_least` without a vote file.
   base::Result<std::uint64_t> begin_life(std::uint64_t at_least = 0);
 
+  // From now on, each sync is followed by a small write to the vote file, so that open() notices any lost save.
+  void note_every_sync() { noted_save_ = wal_.durable_save(); }
+
   // Makes one write, and one sync if must_sync. If term or vote change, makes another write and sync, of the vote file.
   // An empty save does nothing.
   base::Status save(const Save& save);
@@ -114,6 +117,7 @@ class DurableStorage : public raft::Storage {
   // From now on, neither of them removes files, because removing large files takes long. Call remove_unneeded()
   // instead.
   void leave_unneeded() { leaves_unneeded_ = true; }
+  base::Status remove_old_files();  // those older than needed()
   Needed needed() const { return {wal_.needed_snapshot(), wal_.first_sequence()}; }
   // Removes entries up to `index` from memory. REQUIRES: index <= the snapshot's index.
   void compact(raft::Index index);
@@ -141,7 +145,6 @@ class DurableStorage : public raft::Storage {
   base::Status install(const raft::Snapshot& snapshot);
   base::Status mark(raft::Snapshot snapshot);
   base::Status write(WalSave& record);
-  base::Status remove_old_files();
   void take_in(const Save& save);
   base::Status take_in_durable();
   base::Status repeat_votes();
@@ -156,6 +159,7 @@ class DurableStorage : public raft::Storage {
   std::optional<VoteFile> votes_;
   bool syncs_votes_ = false;     // a ticket has them
   bool log_lacks_vote_ = false;  // the disk was full when the vote file's newer term or vote was found
+  std::optional<std::uint64_t> noted_save_;  // see note_every_sync()
   OpenReport report_;
   bool leaves_unneeded_ = false;
 };

@@ -117,6 +117,13 @@ base::Status VoteFile::put_copy(VoteRecord record) {
   return {};
 }
 
+base::Status VoteFile::note_durable(std::uint64_t save) {
+  VoteRecord record = newest_;
+  ++record.number;
+  record.save = save;
+  return disk_->write(file_, place_of(record.number), encode(record, identity_));
+}
+
 base::Status VoteFile::write(VoteRecord record) {
   if (auto status = put_copy(record); !status) return status;
   return disk_->sync(file_);

@@ -65,6 +65,8 @@ class VoteFile {
   base::Status write(VoteRecord record);
   // Same without the sync, for which the caller uses file(). Must come before the next write.
   base::Status put_copy(VoteRecord record);
+  // Notes a newer durable save in the older copy, without a sync. The newest synced copy stays as it is.
+  base::Status note_durable(std::uint64_t save);
   File file() const { return file_; }
 
  private:

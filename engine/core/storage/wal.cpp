@@ -167,6 +167,7 @@ base::Status Wal::SyncTicket::run(Disk& disk) const {
   }
   if (segments.empty()) status = disk.sync(file);
   if (status && votes) status = disk.sync(*votes);
+  if (own_disk != nullptr && own_disk != &disk) return status;
   // A second sync proves nothing after a failed one.
   if (receipt && receipt->value_or(base::Status())) *receipt = status;
   return status;

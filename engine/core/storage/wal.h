@@ -74,6 +74,7 @@ class Wal {
     // The result of run(), for all copies of the ticket. If null, finish_sync() relies on its caller.
     using Receipt = std::optional<base::Status>;
     std::shared_ptr<Receipt> receipt{};
+    const Disk* own_disk = nullptr;  // if set, a run on another disk leaves no receipt
     base::Status run(Disk& disk) const;
   };
   // Tickets may overlap, and run in any order, because each one does all that is not durable yet.

@@ -255,6 +255,71 @@ TEST_CASE("a voter that the majority needs is admitted even without a leader") {
   }
 }
 
+TEST_CASE("a new voter helps to elect a leader, whenever the one that admits it fails") {
+  for (int sent = 0; sent < 24; ++sent) {
+    INFO("after ", sent, " messages");
+    Programs cluster(3);
+    cluster.add(4);
+    cluster.start_new(4);
+    // The leader takes a write that reaches no follower.
+    int count = 0;
+    cluster.loses = [&](const raft::Message& message) {
+      if (message.to == raft::NodeId(1) && count++ == sent) cluster[1].submit({.key = "lost"});
+      return message.from == raft::NodeId(1) && message.type == raft::MessageType::MsgApp;
+    };
+    cluster.tick(3);
+    cluster.stop(1);
+    cluster.heal();
+    cluster.tick(4 * kLongWait);
+    EXPECT(cluster.leader() != 0);
+  }
+}
+
+TEST_CASE("the replacement of a sole founder joins if it was told to, and otherwise stops") {
+  Programs cluster(1);
+  for (const Id id : {2U, 3U}) {
+    cluster.start_new(id);
+    cluster.add(id);
+  }
+  REQUIRE(cluster.put(1, "x", "1"));
+  cluster.stop(1);
+  cluster.tick(kLongWait);
+  cluster.remove(1);
+  cluster.start_new(1);
+  cluster.add(1);
+  EXPECT(mentions(cluster[1].problem(), "has founded a cluster alone"));
+  cluster.adjust = [](raft::Config& config, Options& options) {
+    if (!options.must_exist) config.incarnation = raft::Epoch(1);
+  };
+  cluster.start_new(1);
+  cluster.stop(1);
+  cluster.start(1);
+  cluster.tick(kLongWait);
+  EXPECT(cluster.get(1, "x") == "1");
+}
+
+TEST_CASE("a member with another first state is admitted only if a snapshot will replace it") {
+  for (const std::uint64_t index : {0U, 1U, 2U, 100U}) {
+    INFO("index ", index);
+    Programs cluster(1);
+    REQUIRE(cluster.put(1, "x", "one"));
+    REQUIRE(cluster[1].replace_log_by_snapshot().ok());
+    cluster.stop(1);
+    cluster.start(1);
+    kv::Store store;
+    store.skip_to(index);
+    raft::Snapshot first{raft::Index(index), raft::Term(index == 0 ? 0 : 1),
+                         cluster.options.first->conf_state};
+    first.data = store.snapshot();
+    cluster.options.first = std::make_shared<const raft::Snapshot>(first);
+    cluster.start_new(2);
+    cluster.tick(kLongWait);
+    REQUIRE(cluster.change(1, raft::ConfChangeType::AddLearnerNode, 2) == raft::Refusal::None);
+    cluster.tick(kLongWait);
+    EXPECT(cluster.get(2, "x") == (index < 2 ? "one" : "(no answer)"));
+  }
+}
+
 TEST_CASE("a change is refused if nobody could admit its new voters") {
   using Type = raft::ConfChangeType;
   Programs cluster(1);

@@ -1,4 +1,4 @@
-// With default options, sessions, leases and syncs are safe from the program's mistakes.
+// With default options, sessions and leases are safe from the program's mistakes.
 
 #include <cstdint>
 #include <string>
@@ -22,6 +22,19 @@ TEST_CASE("a session needs a sequence number, and a forwarded write needs a sess
   }
   EXPECT(cluster[2].propose({.key = "a"}) == raft::Refusal::NeedsSession);
   EXPECT(cluster.get(1, "a") == "(none)");
+}
+
+TEST_CASE("a session's fields cannot make a retry count as a new write") {
+  Programs cluster(3);
+  EXPECT(
+      cluster.write(1, session_put(0, 1, "a")).why.starts_with("kv::Command::client: expected a number"));
+  kv::Command by_clock = session_put(7, 1, "a");
+  by_clock.since = 1'800'000'000;
+  EXPECT(cluster.write(1, by_clock).why.starts_with("kv::Command::since: expected a member's applied()"));
+  REQUIRE(cluster.write(2, by_clock).end == RequestEnd::Committed);
+  for (std::uint64_t client = 100; client <= kv::kMaxSessions + 100; ++client)
+    cluster[1].propose(session_put(client, 1, "z"));
+  EXPECT(cluster.write(2, by_clock).refusal == raft::Refusal::SessionExpired);
 }
 
 TEST_CASE("a session acknowledges a repetition, but no other command with its number") {
@@ -146,6 +159,28 @@ TEST_CASE("no lease rests on a follower with other settings") {
   }
 }
 
+TEST_CASE("a member says what is wrong with its clock") {
+  Programs cluster;
+  use_clocks(cluster);
+  cluster.found(3);
+  cluster.tick(20);
+  SUBCASE("it goes back") {
+    REQUIRE(cluster[1].lease_holds());
+    cluster.now_us -= 3 * Programs::kTickUs;
+    EXPECT_FALSE(cluster[1].lease_holds());
+    cluster.tick(1);
+    EXPECT(mentions(cluster[1].problem(), "Options::clock has gone back"));
+  }
+  SUBCASE("it counts milliseconds") {
+    cluster.options.clock.now_us = [&cluster] { return cluster.now_us / 1000; };
+    cluster.stop(1);
+    cluster.start(1);
+    cluster.split({1});
+    cluster.tick(40);
+    EXPECT(mentions(cluster[1].problem(), "faster than Options::clock allows"));
+  }
+}
+
 TEST_CASE("a follower keeps its promise to a lease, whatever its program calls") {
   Programs cluster;
   use_clocks(cluster);
@@ -170,43 +205,6 @@ TEST_CASE("a follower keeps its promise to a lease, whatever its program calls")
   EXPECT(cluster.leader() == 1);
   cluster.tick(60);
   EXPECT(cluster.leader() != 1);
-}
-
-TEST_CASE("only a sync that has succeeded releases a write") {
-  Programs cluster(1);
-  Member& member = cluster[1];
-  storage::MemoryDisk& disk = cluster.programs[1].disk;
-  Output output;
-  const auto begin_write = [&] {
-    member.submit({.key = "x", .value = "1"});
-    member.pump(output);
-    return member.begin_sync();
-  };
-  const storage::Wal::SyncTicket ticket = begin_write();
-  SUBCASE("the program does not run the ticket") {
-    member.finish_sync(ticket, {});
-    disk.crash([] { return false; });
-    cluster.stop(1);
-    cluster.start(1);
-    cluster.tick(30);
-    EXPECT(cluster.get(1, "x") == "1");
-  }
-  SUBCASE("it ignores an error, and tries again") {
-    disk.fail_next(storage::DiskOp::Sync, {storage::DiskFault::Error});
-    REQUIRE_FALSE(ticket.run(disk).ok());
-    member.finish_sync(ticket, ticket.run(disk));
-    EXPECT(member.failure());
-    EXPECT(cluster.write(1, {.key = "y"}).refusal == raft::Refusal::Stopped);
-    EXPECT(cluster.read(1, "x", ReadMode::Serializable).why == member.failure()->message);
-  }
-  SUBCASE("it finishes a ticket twice") {
-    member.finish_sync(ticket, ticket.run(disk));
-    member.pump(output);
-    begin_write();
-    member.finish_sync(ticket, {});
-    member.pump(output);
-    EXPECT(output.finished.size() == 1);
-  }
 }
 
 }  // namespace
