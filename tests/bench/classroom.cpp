@@ -6,7 +6,7 @@
 
 #include "base/check.h"
 #include "bench/bench.h"
-#include "classroom/questions.h"
+#include "classroom/quiz/questions.h"
 #include "gradebook/grade.h"
 #include "tables/contradictions.h"
 #include "tables/elections.h"

@@ -19,7 +19,7 @@
 #include "base/check.h"
 #include "bench/bench.h"
 #include "bench/heap.h"
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "lab/timeline/play.h"
 #include "search/search.h"
 #include "viz/app/app.h"

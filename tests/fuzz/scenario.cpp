@@ -4,7 +4,7 @@
 
 #include "base/check.h"
 #include "base/encoding.h"
-#include "classroom/own_tasks.h"
+#include "classroom/catalog/own_tasks.h"
 #include "fuzz/targets.h"
 #include "json/json_text.h"
 #include "lab/scenario/action.h"

@@ -4,7 +4,7 @@
 #include <memory>
 #include <string_view>
 
-#include "classroom/reading.h"
+#include "classroom/catalog/reading.h"
 
 namespace raftarium::viz {
 

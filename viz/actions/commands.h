@@ -8,7 +8,7 @@
 #include <string>
 #include <variant>
 
-#include "classroom/course.h"
+#include "classroom/catalog/course.h"
 #include "lab/timeline/timeline.h"
 #include "raft/bugs.h"
 #include "raft/decision.h"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "lab/scenario/scenario.h"
 #include "raft/types.h"
 #include "search/items.h"

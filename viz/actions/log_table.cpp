@@ -2,7 +2,7 @@
 
 #include <tuple>
 
-#include "classroom/content.h"
+#include "classroom/catalog/content.h"
 #include "tables/table_link.h"
 #include "viz/actions/link_view.h"
 #include "viz/frame/find.h"

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "classroom/outlook.h"
-#include "classroom/task_set.h"
+#include "classroom/open_board/outlook.h"
+#include "classroom/submissions/task_set.h"
 #include "lab/scenario/moves.h"
 #include "lab/scenario/stage_details.h"
 #include "raft/decision.h"

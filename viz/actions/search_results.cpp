@@ -6,7 +6,7 @@
 #include "base/sort.h"
 #include "base/strings.h"
 #include "base/text.h"
-#include "classroom/answers.h"
+#include "classroom/answers/answers.h"
 #include "lab/telling/rulebook.h"
 #include "search/search.h"
 #include "viz/drawing/text.h"

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "classroom/played_answer.h"
+#include "classroom/answers/played_answer.h"
 #include "viz/actions/answer_card.h"
 #include "viz/app/host.h"
 #include "viz/app/round_card.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "classroom/answer_check.h"
-#include "classroom/course.h"
+#include "classroom/answers/answer_check.h"
+#include "classroom/catalog/course.h"
 #include "viz/app/answer_activity.h"
 #include "viz/drawing/text.h"
 

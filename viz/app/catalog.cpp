@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "base/check.h"
-#include "classroom/library.h"
-#include "classroom/reading.h"
+#include "classroom/catalog/library.h"
+#include "classroom/catalog/reading.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {

@@ -6,8 +6,8 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/library.h"
-#include "classroom/reading.h"
+#include "classroom/catalog/library.h"
+#include "classroom/catalog/reading.h"
 #include "viz/app/activity.h"
 
 namespace raftarium::viz {

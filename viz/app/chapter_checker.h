@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "classroom/own_tasks.h"
+#include "classroom/catalog/own_tasks.h"
 #include "viz/app/host.h"
 #include "viz/app/workbench.h"
 

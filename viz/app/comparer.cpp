@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "classroom/former.h"
+#include "classroom/catalog/former.h"
 #include "lab/scenario/settings.h"
 #include "lab/timeline/replay_settings.h"
 #include "search/gallery.h"

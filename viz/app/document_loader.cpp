@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "classroom/event_budget.h"
+#include "classroom/catalog/event_budget.h"
 #include "viz/screen/timeline_source.h"
 
 namespace raftarium::viz {

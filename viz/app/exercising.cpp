@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "classroom/repair.h"
+#include "classroom/exercises/repair.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {

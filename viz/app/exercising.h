@@ -1,12 +1,12 @@
 #pragma once
 // Exercising: a student's progress in an exercise: the goals they have reached, the answer they have chosen, and the
-// card that tells them so. classroom/exercise.h judges their work.
+// card that tells them so. classroom/exercises/exercise.h judges their work.
 
 #include <cstddef>
 #include <optional>
 #include <string>
 
-#include "classroom/submission.h"
+#include "classroom/submissions/submission.h"
 #include "lab/timeline/timeline.h"
 #include "viz/actions/chrome.h"
 #include "viz/frame/frame.h"

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "classroom/mistakes.h"
+#include "classroom/game/mistakes.h"
 #include "viz/app/turn_card.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/veil.h"

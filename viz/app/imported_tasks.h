@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "base/result.h"
-#include "classroom/exercise.h"
-#include "classroom/own_tasks.h"
-#include "classroom/task_set.h"
+#include "classroom/catalog/own_tasks.h"
+#include "classroom/exercises/exercise.h"
+#include "classroom/submissions/task_set.h"
 #include "viz/actions/library.h"
 
 namespace raftarium::viz {

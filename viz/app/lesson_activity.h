@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "classroom/former.h"
-#include "classroom/lesson_check.h"
+#include "classroom/catalog/former.h"
+#include "classroom/lessons/lesson_check.h"
 #include "lab/scenario/lesson.h"
 #include "viz/app/step_player.h"
 #include "viz/app/student_work.h"

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "classroom/exercise.h"
+#include "classroom/exercises/exercise.h"
 
 namespace raftarium::viz {
 

@@ -7,9 +7,9 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/content_runs.h"
-#include "classroom/former.h"
-#include "classroom/library.h"
+#include "classroom/catalog/content_runs.h"
+#include "classroom/catalog/former.h"
+#include "classroom/catalog/library.h"
 #include "json/given_text.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/release.h"

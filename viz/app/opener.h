@@ -8,7 +8,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "classroom/content.h"
+#include "classroom/catalog/content.h"
 #include "lab/scenario/link_parts.h"
 #include "viz/actions/suggestions.h"
 #include "viz/app/answer_runner.h"

@@ -1,7 +1,7 @@
 #pragma once
 // QuestionActivity: the user answers a question about the present moment of the cluster.
 
-#include "classroom/questions.h"
+#include "classroom/quiz/questions.h"
 #include "viz/app/free_play.h"
 
 namespace raftarium::viz {

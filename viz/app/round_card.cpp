@@ -2,7 +2,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/answer_check.h"
+#include "classroom/answers/answer_check.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {

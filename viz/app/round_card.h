@@ -1,12 +1,12 @@
 #pragma once
-// The card of a round, as a function of the reader's position (classroom/answer_position.h).
+// The card of a round, as a function of the reader's position (classroom/answers/answer_position.h).
 
 #include <cstddef>
 #include <optional>
 #include <string>
 
-#include "classroom/outlook.h"
-#include "classroom/played_answer.h"
+#include "classroom/answers/played_answer.h"
+#include "classroom/open_board/outlook.h"
 #include "lab/telling/rule_verdict.h"
 #include "viz/actions/chrome.h"
 

@@ -7,7 +7,7 @@
 #include <functional>
 
 #include "base/result.h"
-#include "classroom/event_budget.h"
+#include "classroom/catalog/event_budget.h"
 #include "lab/timeline/resumable.h"
 #include "viz/screen/timeline_source.h"
 

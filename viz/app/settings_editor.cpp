@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/settings.h"
 #include "lab/timeline/replay_settings.h"

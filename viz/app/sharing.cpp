@@ -6,8 +6,8 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/library.h"
-#include "classroom/own_tasks.h"
+#include "classroom/catalog/library.h"
+#include "classroom/catalog/own_tasks.h"
 #include "lab/scenario/link.h"
 #include "lab/timeline/document_link.h"
 #include "viz/actions/answer_card.h"

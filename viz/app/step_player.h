@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "classroom/answer_run.h"
+#include "classroom/answers/answer_run.h"
 #include "viz/app/activity.h"
 
 namespace raftarium::viz {

@@ -5,7 +5,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "classroom/course.h"
+#include "classroom/catalog/course.h"
 #include "viz/actions/answer_card.h"
 #include "viz/app/student_work.h"
 

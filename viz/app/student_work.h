@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "classroom/assigned_rounds.h"
-#include "classroom/submission.h"
+#include "classroom/submissions/assigned_rounds.h"
+#include "classroom/submissions/submission.h"
 #include "viz/actions/chrome.h"
 #include "viz/app/host.h"
 #include "viz/app/imported_tasks.h"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "classroom/submission.h"
+#include "classroom/submissions/submission.h"
 #include "viz/app/free_play.h"
 
 namespace raftarium::viz {

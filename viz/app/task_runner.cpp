@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "classroom/former.h"
+#include "classroom/catalog/former.h"
 #include "embedded/lessons.h"
 #include "viz/app/assigned_scenario_activity.h"
 #include "viz/app/exercise_activity.h"

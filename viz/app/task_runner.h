@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "classroom/submission.h"
+#include "classroom/submissions/submission.h"
 #include "viz/app/answer_runner.h"
 #include "viz/app/catalog.h"
 #include "viz/app/chapter_checker.h"

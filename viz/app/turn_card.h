@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "classroom/game.h"
+#include "classroom/game/game.h"
 #include "viz/actions/chrome.h"
 
 namespace raftarium::viz {

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "classroom/answers.h"
+#include "classroom/answers/answers.h"
 #include "viz/app/changed_settings.h"
 #include "viz/drawing/text.h"
 

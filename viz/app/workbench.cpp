@@ -3,7 +3,7 @@
 #include <string_view>
 #include <utility>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "lab/scenario/release.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/scripted_cluster.h"

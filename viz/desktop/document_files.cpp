@@ -4,8 +4,8 @@
 
 #include "base/encoding.h"
 #include "base/hash.h"
-#include "classroom/content.h"
-#include "classroom/library.h"
+#include "classroom/catalog/content.h"
+#include "classroom/catalog/library.h"
 #include "output/files.h"
 #include "viz/actions/link_view.h"
 #include "viz/desktop/save_plan.h"

@@ -13,7 +13,7 @@
 #include "base/decimal.h"
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/reading.h"
+#include "classroom/catalog/reading.h"
 #include "lab/scenario/given_settings.h"
 #include "lab/timeline/replay_settings.h"
 #include "output/files.h"

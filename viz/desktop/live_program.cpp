@@ -6,7 +6,7 @@
 #include "check/run/fit.h"
 #include "check/run/recording_file.h"
 #include "check/run/run.h"
-#include "classroom/content_runs.h"
+#include "classroom/catalog/content_runs.h"
 #include "viz/desktop/processes.h"
 
 namespace raftarium::viz {

@@ -6,7 +6,7 @@
 #include "base/encoding.h"
 #include "base/strings.h"
 #include "base/writing_systems.h"
-#include "classroom/content.h"
+#include "classroom/catalog/content.h"
 #include "json/given_file.h"
 #include "json/json_view.h"
 #include "output/extensions.h"

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string>
 
-#include "classroom/answer_run.h"
+#include "classroom/answers/answer_run.h"
 
 namespace raftarium::viz {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "classroom/played_answer.h"
+#include "classroom/answers/played_answer.h"
 #include "viz/actions/playback.h"
 #include "viz/actions/step_look.h"
 #include "viz/video/capture_options.h"

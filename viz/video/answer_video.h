@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "classroom/answer_run.h"
+#include "classroom/answers/answer_run.h"
 #include "lab/scenario/link_parts.h"
 
 namespace raftarium::viz {

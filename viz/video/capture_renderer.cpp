@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "classroom/former.h"
+#include "classroom/catalog/former.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/playback.h"
 #include "viz/drawing/text.h"

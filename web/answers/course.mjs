@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { escaped } from './html.mjs';
 
 /**
- * A run, with the player's rules (classroom/answer_moves.h) as tables.
+ * A run, with the player's rules (classroom/answers/answer_moves.h) as tables.
  * @typedef {[variant: number, step: number]} Stop step -1 is the variant's `opening`
  * @typedef {{ kind: 'play' | 'choose' | 'finish', label: string, cue: string, to?: Stop }} Move
  * @typedef {{ says: string, query: string, link: string, next: Move, back?: Stop, svg?: string }} Step

@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "base/check.h"
-#include "classroom/answer_moves.h"
-#include "classroom/answer_position.h"
-#include "classroom/answer_run.h"
-#include "classroom/answers.h"
-#include "classroom/course.h"
-#include "classroom/handbook.h"
+#include "classroom/answers/answer_moves.h"
+#include "classroom/answers/answer_position.h"
+#include "classroom/answers/answer_run.h"
+#include "classroom/answers/answers.h"
+#include "classroom/answers/handbook.h"
+#include "classroom/catalog/course.h"
 #include "json/given_file.h"
 #include "json/json_writer.h"
 #include "lab/scenario/link.h"

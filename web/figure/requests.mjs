@@ -28,7 +28,7 @@ export function scenarioIn(scenario) {
 }
 
 // The scenario version of the earlier release that a link or a figure means, or undefined for today's. The rule is that
-// of classroom::version_in_link() (engine/world/classroom/former.h).
+// of classroom::version_in_link() (engine/world/classroom/catalog/former.h).
 /** @param {URLSearchParams} query */
 export function formerVersion(query) {
   const version = query.get('v');

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "classroom/content.h"
+#include "classroom/catalog/content.h"
 #include "gradebook/grade_table.h"
 #include "json/field_reader.h"
 

@@ -31,7 +31,7 @@ export function builtInScenarios(folder) {
 }
 
 // "NAME.vVERSION" -> text: each scenario as each earlier release plays it, so that a figure needs only one request. The
-// rule is that of classroom::built_in_scenario() (engine/world/classroom/former.h).
+// rule is that of classroom::built_in_scenario() (engine/world/classroom/catalog/former.h).
 /** @param {Map<string, string>} scenarios today's */
 export function formerScenarios(scenarios, folder) {
   const copies = builtInScenarios(folder);

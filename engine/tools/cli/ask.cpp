@@ -10,7 +10,7 @@
 #include "base/encoding.h"
 #include "base/strings.h"
 #include "base/text.h"
-#include "classroom/content.h"
+#include "classroom/catalog/content.h"
 #include "cli/commands.h"
 #include "json/field_reader.h"
 #include "json/given_file.h"

@@ -103,7 +103,7 @@ int wal(const WalRequest& request, std::ostream& out, std::ostream& err);
 
 // True if both paths lead to the same file, which must then not be written. "-" is standard input.
 bool is_same_file(const std::string& input, const std::string& target);
-// Reads the run in a file or a link (classroom/content_runs.h), and prints its warnings.
+// Reads the run in a file or a link (classroom/catalog/content_runs.h), and prints its warnings.
 base::Result<lab::Scenario> open_scenario(const std::string& given, std::ostream& err);
 // Applies --set and --preset, and prints their warnings. An error in `scenario` is passed on.
 base::Result<lab::Scenario> with_settings_of_options(base::Result<lab::Scenario> scenario,

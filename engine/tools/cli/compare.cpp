@@ -9,8 +9,8 @@
 
 #include "base/encoding.h"
 #include "base/escape.h"
-#include "classroom/content_runs.h"
-#include "classroom/former.h"
+#include "classroom/catalog/content_runs.h"
+#include "classroom/catalog/former.h"
 #include "cli/commands.h"
 #include "cli/printable_stream.h"
 #include "json/field_reader.h"

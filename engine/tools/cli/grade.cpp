@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "classroom/content.h"
+#include "classroom/catalog/content.h"
 #include "cli/commands.h"
 #include "cli/grade_output.h"
 #include "cli/submission_files.h"

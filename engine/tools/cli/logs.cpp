@@ -9,7 +9,7 @@
 #include "base/escape.h"
 #include "base/strings.h"
 #include "base/text.h"
-#include "classroom/content.h"
+#include "classroom/catalog/content.h"
 #include "cli/commands.h"
 #include "cli/stopwatch.h"
 #include "json/did_you_mean.h"

@@ -8,7 +8,7 @@
 #include "base/duration.h"
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/content_runs.h"
+#include "classroom/catalog/content_runs.h"
 #include "cli/commands.h"
 #include "cli/hunting.h"
 #include "json/did_you_mean.h"

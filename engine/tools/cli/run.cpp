@@ -7,7 +7,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/content_runs.h"
+#include "classroom/catalog/content_runs.h"
 #include "cli/commands.h"
 #include "json/given_file.h"
 #include "lab/scenario/release.h"

@@ -5,7 +5,7 @@
 #include <tuple>
 
 #include "base/text.h"
-#include "classroom/content.h"
+#include "classroom/catalog/content.h"
 #include "cli/hunting.h"
 #include "hunt/random_runs/random_run.h"
 

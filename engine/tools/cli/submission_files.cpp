@@ -7,7 +7,7 @@
 
 #include "archive/zip_entry.h"
 #include "base/encoding.h"
-#include "classroom/content.h"
+#include "classroom/catalog/content.h"
 #include "json/given_file.h"
 
 namespace raftarium::cli {

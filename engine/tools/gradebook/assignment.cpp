@@ -5,9 +5,9 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/content.h"
-#include "classroom/own_tasks.h"
-#include "classroom/task_set.h"
+#include "classroom/catalog/content.h"
+#include "classroom/catalog/own_tasks.h"
+#include "classroom/submissions/task_set.h"
 #include "embedded/lesson_list.h"
 #include "gradebook/grade.h"
 #include "json/given_text.h"

@@ -4,8 +4,8 @@
 #include <map>
 
 #include "base/encoding.h"
-#include "classroom/own_tasks.h"
-#include "classroom/turn.h"
+#include "classroom/catalog/own_tasks.h"
+#include "classroom/game/turn.h"
 #include "gradebook/grade.h"
 
 namespace raftarium::gradebook {

@@ -9,7 +9,7 @@
 #include "archive/tar_stream.h"
 #include "archive/zip_archive.h"
 #include "base/text.h"
-#include "classroom/submission.h"
+#include "classroom/submissions/submission.h"
 #include "formats/mail.h"
 #include "gradebook/documents.h"
 #include "json/json_reader.h"

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "classroom/exercise.h"
-#include "classroom/submission.h"
+#include "classroom/exercises/exercise.h"
+#include "classroom/submissions/submission.h"
 #include "formats/html.h"
 #include "formats/mail.h"
 #include "formats/quoted_printable.h"

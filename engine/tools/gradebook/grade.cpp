@@ -10,7 +10,7 @@
 #include "base/hash.h"
 #include "base/strings.h"
 #include "base/text.h"
-#include "classroom/own_tasks.h"
+#include "classroom/catalog/own_tasks.h"
 #include "gradebook/seating.h"
 #include "gradebook/turns.h"
 #include "lab/scenario/release.h"

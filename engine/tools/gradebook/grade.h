@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "base/function_ref.h"
-#include "classroom/assigned_rounds.h"
-#include "classroom/submission.h"
+#include "classroom/submissions/assigned_rounds.h"
+#include "classroom/submissions/submission.h"
 #include "gradebook/collector.h"
 #include "gradebook/roster.h"
 

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "classroom/exercise.h"
+#include "classroom/exercises/exercise.h"
 
 namespace raftarium::gradebook {
 

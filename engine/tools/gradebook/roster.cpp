@@ -5,7 +5,7 @@
 #include <set>
 
 #include "base/text.h"
-#include "classroom/exercise.h"
+#include "classroom/exercises/exercise.h"
 #include "gradebook/ids.h"
 #include "json/field_reader.h"
 

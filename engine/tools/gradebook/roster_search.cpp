@@ -5,7 +5,7 @@
 #include <iterator>
 
 #include "base/text.h"
-#include "classroom/exercise.h"
+#include "classroom/exercises/exercise.h"
 #include "gradebook/ids.h"
 #include "gradebook/lms_names.h"
 

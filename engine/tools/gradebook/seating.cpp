@@ -5,7 +5,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/exercise.h"
+#include "classroom/exercises/exercise.h"
 #include "json/json_text.h"
 
 namespace raftarium::gradebook {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "classroom/puzzle.h"
+#include "classroom/open_board/puzzle.h"
 #include "lab/timeline/run.h"
 
 namespace raftarium::gradebook {

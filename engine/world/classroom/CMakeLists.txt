@@ -21,17 +21,30 @@ raftarium_embed(NAME chapters FILES ${chapters})
 raftarium_module(
   NAME classroom
   SOURCES
-    board.cpp outlook.cpp puzzle.cpp puzzle_check.cpp puzzle_words.cpp answer_position.cpp played_answer.cpp
-    answers.cpp answer_check.cpp answer_moves.cpp answer_run.cpp content.cpp content_runs.cpp course.cpp
-    exercise_own.cpp exercise_read.cpp submission.cpp judge.cpp lesson_check.cpp library.cpp own_tasks.cpp questions.cpp
-    questions_clients.cpp questions_elections.cpp questions_logs.cpp task_set.cpp trial.cpp fairness.cpp former.cpp
-    generated_case.cpp repair.cpp director.cpp game.cpp level.cpp level_episodes.cpp shortcuts.cpp turn.cpp
-    turn_prompts.cpp turn_rules.cpp reading.cpp retries.cpp mistakes.cpp safeguards.cpp assigned_rounds.cpp
+    answers/answer_check.cpp answers/answer_moves.cpp answers/answer_position.cpp answers/answer_run.cpp
+    answers/answers.cpp answers/played_answer.cpp
+    catalog/content.cpp catalog/content_runs.cpp catalog/course.cpp catalog/former.cpp catalog/library.cpp
+    catalog/own_tasks.cpp catalog/reading.cpp
+    exercises/exercise_own.cpp exercises/exercise_read.cpp exercises/fairness.cpp exercises/generated_case.cpp
+    exercises/judge.cpp exercises/repair.cpp exercises/retries.cpp
+    game/director.cpp game/game.cpp game/level.cpp game/level_episodes.cpp game/mistakes.cpp game/safeguards.cpp
+    game/shortcuts.cpp game/turn.cpp game/turn_prompts.cpp game/turn_rules.cpp
+    lessons/lesson_check.cpp
+    open_board/board.cpp open_board/outlook.cpp open_board/puzzle.cpp open_board/puzzle_check.cpp
+    open_board/puzzle_words.cpp
+    quiz/questions.cpp quiz/questions_clients.cpp quiz/questions_elections.cpp quiz/questions_logs.cpp quiz/trial.cpp
+    submissions/assigned_rounds.cpp submissions/submission.cpp submissions/task_set.cpp
   HEADERS
-    board.h outlook.h puzzle.h puzzle_words.h answer_position.h played_answer.h event_budget.h
-    exercise.h fairness.h former.h generated_case.h submission.h lesson_check.h library.h own_tasks.h questions.h
-    repair.h task_set.h trial.h game.h level.h shortcuts.h turn.h content.h content_runs.h mistakes.h
-    answers.h answer_check.h answer_moves.h answer_run.h course.h handbook.h reading.h assigned_rounds.h
+    answers/answer_check.h answers/answer_moves.h answers/answer_position.h answers/answer_run.h answers/answers.h
+    answers/handbook.h answers/played_answer.h
+    catalog/content.h catalog/content_runs.h catalog/course.h catalog/event_budget.h catalog/former.h catalog/library.h
+    catalog/own_tasks.h catalog/reading.h
+    exercises/exercise.h exercises/fairness.h exercises/generated_case.h exercises/repair.h
+    game/game.h game/level.h game/mistakes.h game/shortcuts.h game/turn.h
+    lessons/lesson_check.h
+    open_board/board.h open_board/outlook.h open_board/puzzle.h open_board/puzzle_words.h
+    quiz/questions.h quiz/trial.h
+    submissions/assigned_rounds.h submissions/submission.h submissions/task_set.h
   DEPENDS tables lab sim member raft kv base exercises former_exercises former_lessons former_scenarios scenarios
     chapters lessons
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/check.h"
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "embedded/exercises.h"
 #include "embedded/lessons.h"
 #include "embedded/scenarios.h"

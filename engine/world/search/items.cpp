@@ -6,7 +6,7 @@
 #include "base/encoding.h"
 #include "base/strings.h"
 #include "base/text.h"
-#include "classroom/answers.h"
+#include "classroom/answers/answers.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/glossary.h"
 #include "lab/telling/rulebook.h"

@@ -5,7 +5,7 @@
 
 #include "base/sort.h"
 #include "base/strings.h"
-#include "classroom/answers.h"
+#include "classroom/answers/answers.h"
 #include "search/analyzer.h"
 
 namespace raftarium::search {

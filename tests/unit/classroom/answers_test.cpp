@@ -1,6 +1,6 @@
 // What the answers and the worksheet's solutions say about their runs is true, and their links lead somewhere.
 
-#include "classroom/answers.h"
+#include "classroom/answers/answers.h"
 
 #include <fstream>
 #include <iterator>
@@ -8,12 +8,12 @@
 
 #include "base/strings.h"
 #include "base/text.h"
-#include "classroom/answer_check.h"
-#include "classroom/course.h"
-#include "classroom/exercise.h"
-#include "classroom/handbook.h"
-#include "classroom/library.h"
-#include "classroom/puzzle.h"
+#include "classroom/answers/answer_check.h"
+#include "classroom/answers/handbook.h"
+#include "classroom/catalog/course.h"
+#include "classroom/catalog/library.h"
+#include "classroom/exercises/exercise.h"
+#include "classroom/open_board/puzzle.h"
 #include "embedded/lessons.h"
 #include "embedded/scenarios.h"
 #include "lab/code/code_page.h"

@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
-#include "classroom/exercise.h"
-#include "classroom/submission.h"
+#include "classroom/exercises/exercise.h"
+#include "classroom/submissions/submission.h"
 #include "lab/scenario/release.h"
 #include "support/seeds.h"
 #include "support/test.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "classroom/trial.h"
+#include "classroom/quiz/trial.h"
 #include "support/test.h"
 
 namespace raftarium::classroom::testing {

@@ -1,4 +1,4 @@
-#include "classroom/fairness.h"
+#include "classroom/exercises/fairness.h"
 
 #include <fstream>
 #include <iterator>

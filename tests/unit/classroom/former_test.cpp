@@ -1,10 +1,10 @@
-#include "classroom/former.h"
+#include "classroom/catalog/former.h"
 
 #include <string>
 #include <vector>
 
-#include "classroom/lesson_check.h"
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
+#include "classroom/lessons/lesson_check.h"
 #include "embedded/former_exercises.h"
 #include "embedded/former_lessons.h"
 #include "support/seeds.h"

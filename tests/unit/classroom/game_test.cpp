@@ -1,16 +1,16 @@
 // Be the server: turns, levels, what a wrong answer breaks, and how a game is judged.
 
-#include "classroom/game.h"
+#include "classroom/game/game.h"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
 #include "base/hash.h"
-#include "classroom/fairness.h"
-#include "classroom/level.h"
-#include "classroom/mistakes.h"
-#include "classroom/submission.h"
+#include "classroom/exercises/fairness.h"
+#include "classroom/game/level.h"
+#include "classroom/game/mistakes.h"
+#include "classroom/submissions/submission.h"
 #include "hunt/whatif/whatif.h"
 #include "lab/scenario/changeable_rules.h"
 #include "lab/scenario/settings.h"

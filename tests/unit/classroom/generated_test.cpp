@@ -8,9 +8,9 @@
 #include "base/crc32c.h"
 #include "base/hash.h"
 #include "base/text.h"
-#include "classroom/fairness.h"
-#include "classroom/former.h"
-#include "classroom/generated_case.h"
+#include "classroom/catalog/former.h"
+#include "classroom/exercises/fairness.h"
+#include "classroom/exercises/generated_case.h"
 #include "support/seeds.h"
 #include "support/test.h"
 

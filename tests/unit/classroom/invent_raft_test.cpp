@@ -5,11 +5,11 @@
 #include <set>
 
 #include "base/text.h"
-#include "classroom/answer_check.h"
-#include "classroom/answer_moves.h"
-#include "classroom/answer_run.h"
-#include "classroom/answers.h"
-#include "classroom/course.h"
+#include "classroom/answers/answer_check.h"
+#include "classroom/answers/answer_moves.h"
+#include "classroom/answers/answer_run.h"
+#include "classroom/answers/answers.h"
+#include "classroom/catalog/course.h"
 #include "lab/scenario/changeable_rules.h"
 #include "support/test.h"
 

@@ -1,6 +1,6 @@
 // Authors of lessons get a message for each step that fails.
 
-#include "classroom/lesson_check.h"
+#include "classroom/lessons/lesson_check.h"
 
 #include "support/test.h"
 

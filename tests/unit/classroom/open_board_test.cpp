@@ -5,11 +5,11 @@
 #include <random>
 
 #include "base/text.h"
-#include "classroom/answer_check.h"
-#include "classroom/answers.h"
-#include "classroom/outlook.h"
-#include "classroom/played_answer.h"
-#include "classroom/trial.h"
+#include "classroom/answers/answer_check.h"
+#include "classroom/answers/answers.h"
+#include "classroom/answers/played_answer.h"
+#include "classroom/open_board/outlook.h"
+#include "classroom/quiz/trial.h"
 #include "support/seeds.h"
 #include "support/test.h"
 

@@ -1,8 +1,8 @@
 // Links that contain the user's own lessons and exercises.
 
-#include "classroom/own_tasks.h"
+#include "classroom/catalog/own_tasks.h"
 
-#include "classroom/exercise.h"
+#include "classroom/exercises/exercise.h"
 #include "lab/scenario/link.h"
 #include "support/test.h"
 

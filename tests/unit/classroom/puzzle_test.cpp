@@ -1,6 +1,6 @@
 // The reader's turns in Invent Raft: every line of moves is played. RAFTARIUM_TRACE=1 prints them with their captions.
 
-#include "classroom/puzzle.h"
+#include "classroom/open_board/puzzle.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -9,11 +9,11 @@
 #include <set>
 
 #include "base/text.h"
-#include "classroom/answer_check.h"
-#include "classroom/answers.h"
-#include "classroom/board.h"
-#include "classroom/played_answer.h"
-#include "classroom/reading.h"
+#include "classroom/answers/answer_check.h"
+#include "classroom/answers/answers.h"
+#include "classroom/answers/played_answer.h"
+#include "classroom/catalog/reading.h"
+#include "classroom/open_board/board.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {

@@ -1,10 +1,10 @@
-#include "classroom/questions.h"
+#include "classroom/quiz/questions.h"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "exhaustive.h"
 #include "support/seeds.h"
 #include "support/test.h"

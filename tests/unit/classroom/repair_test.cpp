@@ -1,6 +1,6 @@
 // Exercises that repair a rule, and the equivalence of expressions.
 
-#include "classroom/repair.h"
+#include "classroom/exercises/repair.h"
 
 #include <memory>
 

@@ -1,4 +1,4 @@
-#include "classroom/trial.h"
+#include "classroom/quiz/trial.h"
 
 #include "exhaustive.h"
 #include "support/test.h"

@@ -5,8 +5,8 @@
 #include <sstream>
 #include <string>
 
-#include "classroom/content_runs.h"
-#include "classroom/exercise.h"
+#include "classroom/catalog/content_runs.h"
+#include "classroom/exercises/exercise.h"
 #include "cli/commands.h"
 #include "cli/printable_stream.h"
 #include "support/folder.h"

@@ -1,6 +1,6 @@
 // What the built-in lessons and exercises say about their experiments is true.
 
-#include "classroom/exercise.h"
+#include "classroom/exercises/exercise.h"
 #include "measure/result_files.h"
 #include "measure/stability_figures.h"
 #include "measured.h"

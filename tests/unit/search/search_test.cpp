@@ -7,9 +7,9 @@
 #include <set>
 
 #include "base/prng.h"
-#include "classroom/answers.h"
-#include "classroom/exercise.h"
-#include "classroom/library.h"
+#include "classroom/answers/answers.h"
+#include "classroom/catalog/library.h"
+#include "classroom/exercises/exercise.h"
 #include "embedded/chapters.h"
 #include "embedded/lessons.h"
 #include "search/gallery.h"

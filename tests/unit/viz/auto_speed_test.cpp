@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "support/seeds.h"
 #include "support/test.h"
 #include "viz/actions/library.h"

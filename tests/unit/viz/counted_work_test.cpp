@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "classroom/own_tasks.h"
+#include "classroom/catalog/own_tasks.h"
 #include "student.h"
 #include "support/test.h"
 

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "classroom/former.h"
+#include "classroom/catalog/former.h"
 #include "embedded/lessons.h"
 #include "support/test.h"
 #include "viz/actions/library.h"

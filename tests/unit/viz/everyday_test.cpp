@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/encoding.h"
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "screen.h"
 #include "support/test.h"
 #include "viz/actions/search_results.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "classroom/former.h"
+#include "classroom/catalog/former.h"
 #include "gradebook/grade.h"
 #include "screen.h"
 #include "support/seeds.h"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "screen.h"
 #include "support/seeds.h"
 #include "support/test.h"

@@ -3,7 +3,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "screen.h"
 #include "support/test.h"
 #include "unit/logs/cluster.h"

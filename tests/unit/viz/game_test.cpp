@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "classroom/game.h"
-#include "classroom/shortcuts.h"
+#include "classroom/game/game.h"
+#include "classroom/game/shortcuts.h"
 #include "student.h"
 #include "support/test.h"
 #include "text_faults.h"

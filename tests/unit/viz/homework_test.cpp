@@ -6,8 +6,8 @@
 
 #include "asker.h"
 #include "base/text.h"
-#include "classroom/own_tasks.h"
-#include "classroom/puzzle.h"
+#include "classroom/catalog/own_tasks.h"
+#include "classroom/open_board/puzzle.h"
 #include "gradebook/grade_table.h"
 #include "json/given_file.h"
 #include "student.h"

@@ -7,8 +7,8 @@
 #include <nlohmann/json.hpp>
 
 #include "base/prng.h"
-#include "classroom/lesson_check.h"
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
+#include "classroom/lessons/lesson_check.h"
 #include "course.h"
 #include "support/seeds.h"
 #include "support/test.h"

@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-#include "classroom/lesson_check.h"
+#include "classroom/lessons/lesson_check.h"
 #include "course.h"
 #include "embedded/lessons.h"
 #include "lab/telling/glossary.h"

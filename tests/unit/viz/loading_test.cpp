@@ -4,10 +4,10 @@
 #include <string>
 
 #include "asker.h"
-#include "classroom/lesson_check.h"
-#include "classroom/own_tasks.h"
-#include "classroom/played_answer.h"
-#include "classroom/submission.h"
+#include "classroom/answers/played_answer.h"
+#include "classroom/catalog/own_tasks.h"
+#include "classroom/lessons/lesson_check.h"
+#include "classroom/submissions/submission.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {

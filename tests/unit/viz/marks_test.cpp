@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "hunt/random_runs/random_run.h"
 #include "lab/telling/counterexamples.h"
 #include "support/seeds.h"

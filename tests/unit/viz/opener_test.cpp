@@ -1,7 +1,7 @@
 // The page and the window read links in the same way.
 
-#include "classroom/answer_run.h"
-#include "classroom/content.h"
+#include "classroom/answers/answer_run.h"
+#include "classroom/catalog/content.h"
 #include "json/given_file.h"
 #include "lab/scenario/link_parts.h"
 #include "screen.h"

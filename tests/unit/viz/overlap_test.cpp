@@ -10,7 +10,7 @@
 #include <optional>
 #include <set>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "course.h"
 #include "manual_runner.h"
 #include "support/seeds.h"

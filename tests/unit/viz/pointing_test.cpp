@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "screen.h"
 #include "support/test.h"
 #include "viz/drawing/mentions.h"

@@ -1,7 +1,7 @@
 // Exercises that repair a rule, on the screen and in the grade book.
 
-#include "classroom/repair.h"
-#include "classroom/submission.h"
+#include "classroom/exercises/repair.h"
+#include "classroom/submissions/submission.h"
 #include "gradebook/grade.h"
 #include "screen.h"
 #include "support/test.h"

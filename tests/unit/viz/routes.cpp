@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "classroom/exercise.h"
-#include "classroom/own_tasks.h"
+#include "classroom/catalog/own_tasks.h"
+#include "classroom/exercises/exercise.h"
 #include "lab/scenario/link.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/replay_settings.h"

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "asker.h"
-#include "classroom/answer_run.h"
-#include "classroom/answers.h"
+#include "classroom/answers/answer_run.h"
+#include "classroom/answers/answers.h"
 #include "measure/answer.h"
 #include "screen.h"
 #include "search/search.h"

@@ -5,7 +5,7 @@
 
 #include "asker.h"
 #include "base/text.h"
-#include "classroom/answers.h"
+#include "classroom/answers/answers.h"
 
 namespace raftarium::viz {
 namespace {

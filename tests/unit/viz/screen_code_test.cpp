@@ -1,6 +1,6 @@
 // The Code tab, as a user meets it.
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "course.h"
 #include "screen.h"
 #include "support/test.h"

@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
-#include "classroom/library.h"
-#include "classroom/own_tasks.h"
+#include "classroom/catalog/library.h"
+#include "classroom/catalog/own_tasks.h"
 #include "screen.h"
 #include "support/test.h"
 #include "viz/actions/acts.h"

@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "manual_runner.h"
 #include "measure/chart.h"
 #include "measure/result_files.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "lab/scenario/link.h"
 #include "screen.h"
 #include "support/test.h"

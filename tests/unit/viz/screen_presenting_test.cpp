@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "asker.h"
-#include "classroom/answers.h"
+#include "classroom/answers/answers.h"
 #include "support/seeds.h"
 #include "viz/actions/answer_card.h"
 

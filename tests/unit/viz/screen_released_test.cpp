@@ -10,8 +10,8 @@
 #include <nlohmann/json.hpp>
 
 #include "base/encoding.h"
-#include "classroom/answers.h"
-#include "classroom/former.h"
+#include "classroom/answers/answers.h"
+#include "classroom/catalog/former.h"
 #include "json/given_file.h"
 #include "lab/timeline/run.h"
 #include "manual_runner.h"

@@ -6,9 +6,9 @@
 
 #include "asker.h"
 #include "base/text.h"
-#include "classroom/answer_run.h"
-#include "classroom/answers.h"
-#include "classroom/course.h"
+#include "classroom/answers/answer_run.h"
+#include "classroom/answers/answers.h"
+#include "classroom/catalog/course.h"
 #include "hunt/whatif/whatif.h"
 #include "json/given_file.h"
 #include "lab/scenario/action.h"

@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "classroom/library.h"
+#include "classroom/catalog/library.h"
 #include "course.h"
 #include "lab/telling/counterexamples.h"
 #include "screen.h"

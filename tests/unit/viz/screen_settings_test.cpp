@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "classroom/exercise.h"
+#include "classroom/exercises/exercise.h"
 #include "lab/scenario/settings.h"
 #include "manual_runner.h"
 #include "screen.h"

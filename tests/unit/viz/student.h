@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "classroom/submission.h"
+#include "classroom/submissions/submission.h"
 #include "gradebook/grade.h"
 #include "screen.h"
 

@@ -3,9 +3,9 @@
 #include "viz/log_editor/table_exercise.h"
 
 #include "base/text.h"
-#include "classroom/exercise.h"
-#include "classroom/own_tasks.h"
-#include "classroom/submission.h"
+#include "classroom/catalog/own_tasks.h"
+#include "classroom/exercises/exercise.h"
+#include "classroom/submissions/submission.h"
 #include "gradebook/grade.h"
 #include "support/seeds.h"
 #include "support/test.h"

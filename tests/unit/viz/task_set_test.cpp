@@ -1,6 +1,6 @@
 // Sets of lessons and exercises: made by a teacher, done by a student, handed in as one file.
 
-#include "classroom/task_set.h"
+#include "classroom/submissions/task_set.h"
 
 #include <map>
 #include <set>

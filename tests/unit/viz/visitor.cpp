@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "classroom/answers.h"
+#include "classroom/answers/answers.h"
 #include "search/items.h"
 #include "tables/table_link.h"
 #include "viz/actions/link_view.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "classroom/handbook.h"
+#include "classroom/answers/handbook.h"
 #include "viz/actions/answer_card.h"
 #include "viz/actions/controls.h"
 #include "viz/drawing/text.h"

@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "classroom/course.h"
+#include "classroom/catalog/course.h"
 #include "viz/actions/answer_card.h"
 #include "viz/drawing/column.h"
 #include "viz/drawing/prose.h"

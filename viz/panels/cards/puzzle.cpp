@@ -1,6 +1,6 @@
 // The reader's turn in a round: the moves so far, the next one, and its buttons. Also their record at the end.
 
-#include "classroom/course.h"
+#include "classroom/catalog/course.h"
 #include "viz/actions/answer_card.h"
 #include "viz/panels/cards/card_parts.h"
 

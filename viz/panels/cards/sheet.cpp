@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "classroom/course.h"
+#include "classroom/catalog/course.h"
 #include "viz/actions/answer_card.h"
 #include "viz/panels/cards/card_parts.h"
 #include "viz/panels/settings/settings_parts.h"

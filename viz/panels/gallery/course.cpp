@@ -1,13 +1,13 @@
 // The course's table of contents: Invent Raft, and each chapter with its answers, lessons and exercises.
 // The handbook's chapters are listed below them.
 
-#include "classroom/course.h"
+#include "classroom/catalog/course.h"
 
 #include <algorithm>
 #include <optional>
 #include <vector>
 
-#include "classroom/handbook.h"
+#include "classroom/answers/handbook.h"
 #include "viz/actions/answer_card.h"
 #include "viz/drawing/text.h"
 #include "viz/panels/cards/card_parts.h"

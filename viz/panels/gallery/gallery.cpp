@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/strings.h"
-#include "classroom/answers.h"
+#include "classroom/answers/answers.h"
 #include "search/search.h"
 #include "viz/actions/search_results.h"
 #include "viz/drawing/text.h"

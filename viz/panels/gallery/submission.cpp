@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "classroom/exercise.h"
+#include "classroom/exercises/exercise.h"
 #include "viz/drawing/text.h"
 #include "viz/panels/panels.h"
 

@@ -16,7 +16,7 @@
 // An answer with a choice is a round: its run goes wrong, and the reader chooses the repair. The right option's
 // settings and lines carry over to the chapter's later rounds. With a turn, the reader makes the run go wrong.
 //
-// assets/answers/README.md has the block's fields. classroom/answer_check.h checks what they claim.
+// assets/answers/README.md has the block's fields. classroom/answers/answer_check.h checks what they claim.
 
 #include <array>
 #include <memory>
@@ -112,7 +112,7 @@ struct BoardSwitch {
   Moves attack{};
 };
 
-// The reader's turn in a round: a prepared position, a goal and a few moves. classroom/puzzle.h plays it.
+// The reader's turn in a round: a prepared position, a goal and a few moves. classroom/open_board/puzzle.h plays it.
 //
 // The open board is a puzzle with switches. It allows all moves, in any number, and any violation of safety wins.
 struct Puzzle {

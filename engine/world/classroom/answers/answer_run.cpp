@@ -1,0 +1,216 @@
+#include "classroom/answers/answer_run.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "base/text.h"
+#include "classroom/catalog/event_budget.h"
+#include "classroom/catalog/library.h"
+#include "embedded/scenarios.h"
+#include "json/did_you_mean.h"
+#include "lab/scenario/settings.h"
+#include "lab/telling/rulebook.h"
+#include "lab/timeline/decisions.h"
+#include "lab/timeline/run.h"
+
+namespace raftarium::classroom {
+namespace {
+
+// Of several lines that change the same setting, the last one counts.
+std::string without_replaced_lines(std::string_view lines) {
+  std::string kept;
+  while (!lines.empty()) {
+    const std::string_view line = lines.substr(0, lines.find('\n'));
+    lines.remove_prefix(line.size());
+    if (lines.find(base::text('\n', line.substr(0, line.find('=')), '=')) == std::string_view::npos)
+      kept += base::text(line, '\n');
+    lines.remove_prefix(std::min<std::size_t>(1, lines.size()));
+  }
+  return kept;
+}
+
+base::Result<lab::Scenario> opened_scenario(const std::string& name) {
+  if (auto scenario = built_in_scenario(name)) return scenario;
+  std::vector<std::string> names;
+  for (const embedded::File& file : embedded::scenarios::files()) names.push_back(stem(file.name));
+  return base::Error{
+      base::text("open: expected a built-in scenario, got \"", name, '"', json::did_you_mean(name, names))};
+}
+
+// Returns false if the step does not end by `until_us`.
+lab::Resumable<bool> play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs until_us,
+                                      EventCounter& events, lab::SheetRules& rules) {
+  const auto is_wanted = [&](const lab::TimedDecision& each) {
+    const raft::Decision& decision = each.decision;
+    return !decision.ruling && decision.node == step.server &&
+           lab::rule_text(decision.rule).name == step.rule &&
+           decision.taken == step.taken.value_or(decision.taken);
+  };
+  while (events.total() < lab::kMaxAnswerWorldSteps && run.has_due(until_us, {})) {
+    lab::DecisionLog log;
+    log.observe_step(run, run.world(), [&] { run.step(); });
+    co_yield events.count(run.world());
+    rules = {};
+    for (const lab::TimedDecision& each : log.decisions) {
+      if (step.server == raft::kNone || is_wanted(each)) rules.add(each.decision);
+    }
+    if ((step.server == raft::kNone ||
+         std::any_of(log.decisions.begin(), log.decisions.end(), is_wanted)) &&
+        (!step.until || step.until->holds(run.world())))
+      co_return true;
+  }
+  co_return false;
+}
+
+// `world`: where the run has ended.
+base::Error endless_step(const lab::AnswerStep& step, std::size_t number, const sim::World& world,
+                         sim::TimeUs until_us, const EventCounter& events) {
+  const std::string limit = events.total() < lab::kMaxAnswerWorldSteps
+                                ? base::text("the run's ", until_us / 1000, " ms")
+                                : base::text(lab::kMaxAnswerWorldSteps,
+                                             " events, of which large values and batches count as many");
+  std::string condition = step.until ? step.until->text() : "";
+  if (step.server != raft::kNone) {
+    const char* outcome = step.taken.value_or(false) ? " decides for" : " decides against";
+    condition = base::text('S', step.server.value(), step.taken ? outcome : " applies", " the rule ",
+                           step.rule, step.until ? " while " : "", condition);
+  }
+  const std::string decider = step.server == raft::kNone ? "" : base::text(" S", step.server.value(), '.');
+  return {base::text("step ", number, " never ends within ", limit, ". Line ", step.line, " waits until ",
+                     condition, ". At the end, ", server_states(condition + decider, world))};
+}
+
+}  // namespace
+
+base::Error unknown_rule(const std::string& name) {
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < raft::kRuleCount; ++i)
+    names.emplace_back(lab::rule_text(static_cast<raft::Rule>(i)).name);
+  return {base::text("unknown rule: ", name, json::did_you_mean(name, names),
+                     "; the manual has the names under \"All rules\"")};
+}
+
+std::string name_in_errors(const lab::Answer& answer, std::optional<std::size_t> variant) {
+  const bool has_own_id = answer.id.find_first_not_of("0123456789") != std::string::npos;
+  std::string name = has_own_id ? answer.id : '"' + answer.question + '"';
+  if (!variant || *variant == answer.run->usual) return name;
+  const char* control = answer.run->has_slider ? "slider at " : answer.run->has_choice ? "" : "switch ";
+  return base::text(name, ", ", control, answer.run->variants.at(*variant).name);
+}
+
+std::string server_states(std::string_view condition, const sim::World& world) {
+  std::string named;
+  std::string all;
+  for (std::size_t i = 1; i <= world.members().size(); ++i) {
+    const member::Member& member = world.member(raft::NodeId(i));
+    std::string state = base::text("; S", i, " is not running");
+    if (member.running()) {
+      const auto& status = member.status();
+      state = base::text(
+          "; S", i, " has role ", lab::word_of(status.soft_state.role), ", term ",
+          status.hard_state.term.value(), ", last ", status.last_index.value(), ", commit ",
+          status.hard_state.commit.value(), ", vote ",
+          status.hard_state.vote == raft::kNone ? "none" : base::text('S', status.hard_state.vote.value()));
+    }
+    all += state;
+    if (condition.find(base::text('S', i, '.')) != std::string::npos) named += state;
+  }
+  return (named.empty() ? all : named).substr(2);
+}
+
+void seek_step_end(lab::Timeline& timeline, const StepEnd& end) {
+  // By time first, because seek_event() gives up after a long silence.
+  timeline.seek_time(end.event ? std::max<sim::TimeUs>(0, end.time_us - 1) : end.time_us);
+  if (end.event) timeline.seek_event(*end.event);
+}
+
+lab::Resumable<> run_until_in_parts(lab::Timeline& timeline, sim::TimeUs time_us) {
+  constexpr std::uint64_t kStepsPerCount = 50;
+  EventCounter events(timeline.world());
+  for (bool has_arrived = false; !has_arrived;) {
+    has_arrived = timeline.run_until(time_us, kStepsPerCount);
+    co_yield events.count(timeline.world());
+  }
+}
+
+lab::Timeline AnswerRun::at_step(std::size_t step) const {
+  lab::Timeline timeline(scenario);
+  seek_step_end(timeline, ends.at(step));
+  return timeline;
+}
+
+lab::Resumable<> skip_in_parts(lab::Run& run, sim::TimeUs time_us, EventCounter& events) {
+  while (events.total() < lab::kMaxAnswerWorldSteps && run.has_due(time_us, {})) {
+    run.step();
+    co_yield events.count(run.world());
+  }
+  if (events.total() < lab::kMaxAnswerWorldSteps) run.run_until(time_us, {});
+}
+
+base::Result<lab::Scenario> given_scenario(const lab::Answer& answer, const lab::AnswerVariant& variant) {
+  const std::optional<lab::Scenario>& own = variant.scenario ? variant.scenario : answer.run->scenario;
+  return own ? base::Result<lab::Scenario>(*own) : opened_scenario(answer.run->opens);
+}
+
+base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
+                                               const lab::AnswerVariant& variant) {
+  const lab::AnswerRunSpec& spec = *answer.run;
+  auto scenario = given_scenario(answer, variant);
+  if (!scenario) return scenario;
+  scenario->name = answer.id;
+  scenario->moments.clear();
+  // A link opens after all events of its time, so that is where a reader would act.
+  for (const sim::Command& command : variant.acts)
+    scenario->actions.push_back({command, variant.from_us + 1});
+  const bool has_changes = !spec.settings.empty() || !variant.changes.empty();
+  if (!variant.acts.empty() || has_changes) scenario->expectations.clear();
+  if (!has_changes) return scenario;
+  scenario->description.clear();
+  const auto changes = lab::parse_setting_changes(
+      without_replaced_lines(spec.settings + '\n' + variant.changes), scenario->cluster);
+  return changes ? lab::with_settings(*scenario, *changes) : changes.error();
+}
+
+base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant) {
+  return run_in_parts(answer, answer.run->variants.at(variant)).finish();
+}
+
+lab::Resumable<base::Result<AnswerRun>> run_in_parts(const lab::Answer& answer,
+                                                     const lab::AnswerVariant& variant) {
+  auto scenario = scenario_of_answer(answer, variant);
+  if (!scenario) co_return scenario.error();
+  AnswerRun shown{std::move(*scenario), variant.from_us};
+  lab::Run run(std::make_shared<const lab::Scenario>(shown.scenario));
+  lab::Timeline timeline(shown.scenario);  // only a timeline keeps track of the places within an instant
+  run.stop_telling();
+  const sim::World& world = run.world();
+  EventCounter events(world);
+  co_await skip_in_parts(run, shown.from_us, events);
+  const sim::TimeUs until_us = std::min(shown.scenario.duration_us, lab::kMaxAnswerUs);
+  for (const lab::AnswerStep& step : variant.steps) {
+    const std::size_t number = shown.ends.size() + 1;
+    if (!step.rule.empty() && !lab::rule_named(step.rule)) co_return unknown_rule(step.rule);
+    lab::SheetRules rules;
+    const bool has_ended = co_await play_answer_step(run, step, until_us, events, rules);
+    if (!has_ended) co_return endless_step(step, number, world, until_us, events);
+    for (const lab::StepPoint& point : step.points) {
+      if (const std::uint64_t server = std::max(point.server, point.to).value();
+          server > world.members().size())
+        co_return base::Error{
+            base::text("step ", number, " points at a server that does not exist: S", server)};
+    }
+    StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us(), std::nullopt, rules});
+    if (!world.events().empty()) end.event = world.moments();
+    if (!end.event) run.run_until(end.time_us, {});
+    co_await run_until_in_parts(timeline, end.time_us - 1);
+    seek_step_end(timeline, end);
+    shown.scenario.moments.push_back(
+        {end.time_us, std::nullopt, base::text("Step ", number), step.says,
+         end.event ? std::optional(timeline.world().places().current(end.time_us)) : std::nullopt});
+  }
+  shown.events = 2 * events.total();
+  co_return std::move(shown);
+}
+
+}  // namespace raftarium::classroom

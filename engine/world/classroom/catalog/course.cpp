@@ -1,0 +1,155 @@
+#include "classroom/catalog/course.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "classroom/answers/answers.h"
+#include "classroom/answers/handbook.h"
+
+namespace raftarium::classroom {
+namespace {
+
+struct ChapterTasks {
+  std::string_view chapter;
+  std::string_view lessons;
+  std::string_view exercises;
+};
+
+constexpr std::array<ChapterTasks, 13> kChapterTasks{{
+    {"basics", "", "four_servers"},
+    {"elections", "split_votes", "split_vote longest_log play_elections repair_up_to_date"},
+    {"replication", "", "heartbeat_and_log play_replication"},
+    {"log_repair", "figure_7",
+     "votes_in_figure_7 possible_leaders deleted_entries refused_requests repair_log_matches stuck_follower"},
+    {"terms_and_votes", "", "leaders_of_one_term second_leader"},
+    {"safe_writes", "",
+     "safe_entries majority_overwritten old_entries three_terms missing_entry play_leader repair_may_commit"},
+    {"leader_changes", "failures timeouts",
+     "finished_by_the_next missing_write fastest_failover play_everything"},
+    {"partitions", "split_brain prevote paper_to_etcd",
+     "minority_write returning_server returning_with_prevote unstable_leader"},
+    {"clients", "reads", "retried_write stale_read fresh_read outdated_value quiet_start"},
+    {"disks", "disks", "lying_disks confirmed_and_gone"},
+    {"snapshots", "snapshots", ""},
+    {"membership", "membership", "new_voter growing_cluster"},
+    {"context", "", "best_leader_site"},
+}};
+
+constexpr const char* kFigure2 = "figure-2";
+
+CourseItem answer_item(const std::string& id) { return {CourseItem::Kind::Answer, id}; }
+CourseItem lesson_item(const std::string& name) { return {CourseItem::Kind::Lesson, name}; }
+
+std::vector<CourseItem> order_of_path() {
+  std::vector<CourseItem> order = first_path();
+  order.insert(order.begin(), lesson_item(kTourLesson));
+  return order;
+}
+
+// Without the tour, the exercises and the handbook.
+std::vector<CourseItem> order_of_chapters() {
+  std::vector<CourseItem> order;
+  for (const lab::Chapter& chapter : chapters()) {
+    if (is_in_handbook(chapter)) continue;
+    for (const CourseItem& item : items_of(chapter)) {
+      if (item.kind != CourseItem::Kind::Exercise && item != lesson_item(kTourLesson))
+        order.push_back(item);
+    }
+  }
+  return order;
+}
+
+}  // namespace
+
+std::vector<CourseItem> items_of(const lab::Chapter& chapter) {
+  std::vector<CourseItem> items;
+  if (chapter.name == kChapterTasks.front().chapter) items.push_back(lesson_item(kTourLesson));
+  for (const lab::Answer& answer : chapter.answers) items.push_back(answer_item(answer.id));
+  for (const ChapterTasks& tasks : kChapterTasks) {
+    if (tasks.chapter != chapter.name) continue;
+    for (const std::string& name : base::words_in(tasks.lessons)) items.push_back(lesson_item(name));
+    for (const std::string& name : base::words_in(tasks.exercises))
+      items.push_back({CourseItem::Kind::Exercise, name});
+  }
+  return items;
+}
+
+std::vector<CourseItem> first_path() {
+  std::vector<CourseItem> path;
+  for (const lab::Answer& answer : invent_raft().answers) {
+    path.push_back(answer_item(answer.id));
+    if (&answer == ending_of(invent_raft())) path.push_back(answer_item(kFigure2));
+  }
+  return path;
+}
+
+bool is_on_first_path(const CourseItem& item) {
+  const std::vector<CourseItem> path = first_path();
+  return std::find(path.begin(), path.end(), item) != path.end();
+}
+
+std::string place_of_round(const lab::Chapter& chapter, const lab::Answer& answer) {
+  std::size_t number = 0;
+  std::size_t count = 0;
+  bool is_extra = false;
+  for (const lab::Answer& one : chapter.answers) {
+    if (one.run && one.run->is_finale()) {
+      if (number > 0) break;
+      is_extra = true;
+      count = 0;
+    }
+    if (!one.run || !one.run->has_choice) continue;
+    ++count;
+    if (&one == &answer) number = count;
+  }
+  return number == 0 ? "" : base::text(is_extra ? "Extra round " : "Round ", number, " of ", count);
+}
+
+const lab::Answer* ending_of(const lab::Chapter& chapter) {
+  const auto attack = std::find_if(chapter.answers.begin(), chapter.answers.end(),
+                                   [](const lab::Answer& one) { return one.run && one.run->is_finale(); });
+  return chapter.answers.end() - attack > 1 ? &attack[1] : nullptr;
+}
+
+std::string key_of_own_attack(const lab::Answer& round) { return "attack:" + round.id; }
+std::string key_of_broken_rule(const lab::BoardSwitch& rule) { return "broken:" + rule.round; }
+std::string key_of_first_try(const lab::Answer& round) { return "first-try:" + round.id; }
+
+std::optional<CourseItem> next_in_course(const CourseItem& item, bool on_first_path) {
+  const bool is_round =
+      item.kind == CourseItem::Kind::Answer && find_answer(item.name).chapter == &invent_raft();
+  const bool follows_path = on_first_path || is_round || item == lesson_item(kTourLesson);
+  const std::vector<CourseItem> order = follows_path ? order_of_path() : order_of_chapters();
+  const auto at = std::find(order.begin(), order.end(), item);
+  return order.end() - at > 1 ? std::optional(at[1]) : std::nullopt;
+}
+
+std::optional<CourseItem> item_to_continue(const std::vector<std::string>& finished) {
+  const auto is_open = [&](const CourseItem& item) {
+    return std::find(finished.begin(), finished.end(), item.key()) == finished.end();
+  };
+  const std::vector<CourseItem> path = first_path();
+  const bool is_in_story = !std::all_of(path.begin(), path.end(), is_open);
+  for (auto key = finished.rbegin(); key != finished.rend(); ++key) {
+    for (const std::vector<CourseItem>& order : {order_of_path(), order_of_chapters()}) {
+      const auto at = std::find_if(order.begin(), order.end(),
+                                   [&](const CourseItem& item) { return item.key() == *key; });
+      // Figure 2 is in both. It counts for the path if the reader has come that way: up to release 9, past the finale.
+      if (at == order.end() ||
+          (at->name == kFigure2 && order.front().name == kTourLesson && is_open(at[-1]) && is_open(at[-2])))
+        continue;
+      // A single answer that was read out of order, as from a link, is a side trip.
+      if (is_in_story && at != order.begin() && !is_on_first_path(*at) && is_open(at[-1])) continue;
+      const auto from = at->name == kFigure2 && order.front().name == kTourLesson ? at - 1 : at;
+      if (const auto next = std::find_if(from, order.end(), is_open); next != order.end()) return *next;
+    }
+  }
+  for (const std::vector<CourseItem>& order : {path, order_of_chapters()}) {
+    if (const auto next = std::find_if(order.begin(), order.end(), is_open); next != order.end())
+      return *next;
+  }
+  return std::nullopt;
+}
+
+}  // namespace raftarium::classroom

@@ -1,0 +1,106 @@
+// Makes a game: lets the episodes happen, and chooses the turns.
+
+#include "classroom/game/level.h"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <utility>
+
+#include "base/check.h"
+#include "base/shuffle.h"
+#include "classroom/game/director.h"
+#include "lab/scenario/scripted_cluster.h"
+#include "lab/timeline/run.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+std::vector<Turn> turns_in(const Game& game, TurnKinds kinds) {
+  std::vector<Turn> turns;
+  lab::Run run(std::make_shared<const lab::Scenario>(game.scenario));
+  run.stop_telling();
+  for (; run.has_due(game.scenario.duration_us, {}); run.step()) {
+    std::optional<Turn> turn = turn_of(run.world(), game.player);
+    if (!turn || (kinds & only(turn->kind)) == 0) continue;
+    if (std::none_of(turns.begin(), turns.end(),
+                     [&](const Turn& earlier) { return repeats(*turn, earlier); }))
+      turns.push_back(std::move(*turn));
+  }
+  return turns;
+}
+
+// Takes a turn against each shortcut, then always one of the rarest situation. Returns none if a shortcut never fails.
+std::vector<Turn> chosen_turns(std::vector<Turn> all, TurnKinds kinds, base::Prng& prng) {
+  base::shuffle(all, prng);
+  std::vector<Turn> chosen;
+  std::array<std::size_t, kSituationCount> seen{};
+  const auto situation_of = [](const Turn& turn) {
+    return static_cast<std::size_t>(main_prompt(turn).situation);
+  };
+  const auto take = [&](const auto& fits) {
+    const auto found = std::find_if(all.begin(), all.end(), fits);
+    if (found == all.end() || chosen.size() == kTurnsOfALevel) return false;
+    ++seen.at(situation_of(*found));
+    chosen.push_back(std::move(*found));
+    all.erase(found);
+    return true;
+  };
+  for (const Shortcut& shortcut : shortcuts()) {
+    const auto errs = [&](const Turn& turn) { return shortcut.errs_in(turn); };
+    if ((shortcut.about & kinds) != 0 && std::none_of(chosen.begin(), chosen.end(), errs) && !take(errs))
+      return {};
+  }
+  for (std::size_t times = 0; times < kTurnsOfALevel;) {
+    if (!take([&](const Turn& turn) { return seen.at(situation_of(turn)) <= times; })) ++times;
+  }
+  return chosen;
+}
+
+}  // namespace
+
+const Level& level_named(std::string_view name) {
+  const auto found = std::find_if(levels().begin(), levels().end(),
+                                  [&](const Level& level) { return level.name == name; });
+  CHECK(found != levels().end(), "no level is called ", name);
+  return *found;
+}
+
+sim::WorldConfig cluster_of(const Level& level) {
+  constexpr int kVersion = 8;  // a later engine must make the same games
+  sim::WorldConfig cluster = lab::scripted_cluster(level.servers);
+  cluster.version = kVersion;
+  cluster.max_size_per_msg = 50;  // two entries, so that a follower may catch up in several steps
+  return cluster;
+}
+
+Game game_of(const Level& level, std::uint64_t seed) {
+  constexpr int kMaxTries = 200;
+  constexpr sim::TimeUs kAfterwardsUs = 60'000;
+  sim::WorldConfig cluster = cluster_of(level);
+  cluster.seed = seed;
+  base::Prng prng(seed, 3);
+  for (int tries = 0;; ++tries) {
+    CHECK(tries < kMaxTries, "the level ", level.name, " has no game for the seed ", seed);
+    std::vector<Episode> episodes = level.episodes;
+    episodes.push_back(level.extras[prng.below(static_cast<std::uint32_t>(level.extras.size()))]);
+    base::shuffle(episodes, prng);
+    Director director(cluster, level.crashes, prng);
+    for (const Episode episode : episodes) episode(director);
+    Game game{director.scenario(), director.player(), {}};
+    game.turns = turns_in(game, level.asks);
+    const std::vector<Turn> chosen = chosen_turns(game.turns, level.asks, prng);
+    if (chosen.size() < kTurnsOfALevel) continue;
+    std::erase_if(game.turns, [&](const Turn& turn) {
+      return std::none_of(chosen.begin(), chosen.end(), [&](const Turn& one) { return one.id == turn.id; });
+    });
+    lab::Scenario& scenario = game.scenario;
+    scenario.duration_us = game.turns.back().arrives_us + kAfterwardsUs;
+    std::erase_if(scenario.actions,
+                  [&](const lab::Action& action) { return action.at_us >= scenario.duration_us; });
+    return game;
+  }
+}
+
+}  // namespace raftarium::classroom

@@ -1,0 +1,288 @@
+// The questions of a turn, and the reasons for their right answers. The options never depend on which one is right.
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "base/text.h"
+#include "classroom/game/turn_parts.h"
+#include "lab/telling/vote_grounds.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+class PromptWriter {
+ public:
+  PromptWriter(Turn& turn, const Handling& handling, const sim::World& world)
+      : turn_(turn),
+        handling_(handling),
+        node_(world.member(turn.message.to).node()),
+        message_(turn.message),
+        state_(turn.before.hard_state),
+        role_(turn.before.soft_state.role),
+        sender_(world.name(turn.message.from)) {}
+
+  void write() {
+    if (message_.term != state_.term) ask_term();
+    const bool may_win_or_lose = role_ == Role::Candidate && turn_.kind != Turn::Kind::VoteRequest;
+    if (role_ != Role::Follower && (message_.term != state_.term || may_win_or_lose)) ask_role();
+    if (turn_.kind == Turn::Kind::VoteRequest) ask_vote();
+    if (turn_.kind == Turn::Kind::Append) {
+      ask_consistency();
+      ask_deletion();
+      ask_follower_commit();
+    }
+    if (turn_.kind != Turn::Kind::AppendReply || role_ != Role::Leader) return;
+    message_.reject ? ask_next_index() : ask_leader_commit();
+  }
+
+ private:
+  using Choice = sim::Choice;
+  using Index = raft::Index;
+  using Role = raft::Role;
+  using Rule = raft::Rule;
+
+  template <class... Parts>
+  static std::string say(const Parts&... parts) {
+    return base::text(parts...);
+  }
+
+  static std::vector<Prompt::Option> numbers(const std::set<std::uint64_t>& values) {
+    std::vector<Prompt::Option> options;
+    options.reserve(values.size());
+    for (const std::uint64_t value : values)
+      options.push_back({static_cast<std::int64_t>(value), std::to_string(value)});
+    return options;
+  }
+
+  void ask(std::int64_t Choice::*field, const char* label, std::vector<Prompt::Option> options,
+           std::string instead) {
+    turn_.prompts.push_back(
+        {.field = field, .label = label, .options = std::move(options), .instead = std::move(instead)});
+  }
+
+  // Explains the last question.
+  void because(Situation situation, std::string reason) {
+    turn_.prompts.back().situation = situation;
+    turn_.prompts.back().because = std::move(reason);
+  }
+
+  // Returns false, and explains nothing, unless the message is of an old term.
+  bool because_it_is_stale() {
+    if (message_.term >= state_.term) return false;
+    const bool is_reply = raft::is_response(message_.type);
+    because(is_reply                           ? Situation::StaleReply
+            : turn_.kind == Turn::Kind::Append ? Situation::StaleAppend
+                                               : Situation::StaleVoteRequest,
+            say("This ", is_reply ? "reply" : "request", " is from term ", message_.term,
+                ", and you are in term ", state_.term, ". ",
+                is_reply ? "It says nothing about your term, so you ignore it."
+                         : "You reject it, and your reply tells " + sender_ + " about the newer term."));
+    return true;
+  }
+
+  void ask_term() {
+    ask(&Choice::term, "Your term is now", numbers({state_.term.value(), message_.term.value()}),
+        say("Raft would ", message_.term > state_.term ? "move on to" : "stay in", " term ",
+            turn_.right.term, "."));
+    if (because_it_is_stale()) return;
+    because(Situation::HigherTerm,
+            say("Term ", message_.term, " is higher than your term ", state_.term,
+                ". You adopt it before anything else, which clears your vote and makes you a follower."));
+  }
+
+  void ask_role() {
+    static constexpr std::array kNames{"Follower", "Candidate", "Leader"};
+    std::vector<Role> roles{Role::Follower, role_};
+    if (role_ == Role::Candidate && turn_.kind == Turn::Kind::VoteReply) roles.push_back(Role::Leader);
+    std::vector<Prompt::Option> options;
+    options.reserve(roles.size());
+    for (const Role role : roles)
+      options.push_back({static_cast<std::int64_t>(role), kNames.at(static_cast<std::size_t>(role))});
+    const Role after = handling_.after.soft_state.role;
+    ask(&Choice::role, "You are now", std::move(options),
+        after == Role::Follower    ? "Raft would step down."
+        : after == Role::Candidate ? "Raft would remain a candidate."
+        : after == role_           ? "Raft would remain the leader."
+                                   : "Raft would become the leader.");
+    if (because_it_is_stale()) return;
+    if (message_.term > state_.term) {
+      return because(Situation::HigherTerm,
+                     say(sender_, "'s message has term ", message_.term, ", so your term ", state_.term,
+                         " is over. Whoever sees a higher term becomes a follower."));
+    }
+    const raft::Decision* count = handling_.by(Rule::CountVotes);
+    if (count == nullptr) {
+      return because(Situation::Yields, say("Only a leader sends AppendEntries, so ", sender_,
+                                            " has won term ", state_.term, "."));
+    }
+    const std::string votes =
+        say("With your own, you have ", count->counted.size(), " of ", count->voters, " votes");
+    if (count->taken) return because(Situation::Wins, votes + ". That is a majority.");
+    because(Situation::TooFewVotes, say(votes, ", and need ", count->voters / 2 + 1,
+                                        ". You wait for more votes, for a leader or for your timer."));
+  }
+
+  void ask_vote() {
+    ask(&Choice::accepts, "Your vote", {{1, "Grant"}, {0, "Reject"}},
+        turn_.right.accepts == 1 ? "Raft would grant this vote." : "Raft would reject this request.");
+    if (because_it_is_stale()) return;
+    const raft::Decision& vote = *handling_.by(Rule::Vote);
+    const raft::Status& mine = turn_.before;
+    const lab::VoteGrounds grounds(vote);
+    using Log = lab::VoteGrounds::Log;
+    if (!grounds.is_free) {
+      return because(Situation::VoteTaken, say("You have already voted in term ", state_.term,
+                                               ". A second vote could elect a second leader."));
+    }
+    const std::string terms =
+        say("ends in term ", message_.log_term, ", and yours in term ", mine.last_term);
+    const std::string lengths =
+        say("Both logs end in term ", mine.last_term, ", so the length decides: ", sender_,
+            "'s ends at index ", message_.index, ", and yours at ", mine.last_index, ".");
+    if (!vote.taken && grounds.log() == Log::Shorter) return because(Situation::LogBehind, lengths);
+    if (!vote.taken && grounds.log() == Log::Empty)
+      return because(Situation::LogBehind, say(sender_, "'s log is empty, and yours is not."));
+    if (!vote.taken && message_.index <= mine.last_index)
+      return because(Situation::LogBehind, say(sender_, "'s log ", terms, ". Yours is more up to date."));
+    if (!vote.taken || message_.index < mine.last_index) {
+      return because(vote.taken ? Situation::ShorterButNewer : Situation::LongerButOlder,
+                     say(sender_, "'s log is ", vote.taken ? "shorter" : "longer", ", but it ", terms,
+                         ". The last term counts first."));
+    }
+    because(Situation::VoteFree, say("You have voted for nobody else in term ", message_.term, ", and ",
+                                     sender_, "'s log is at least as up to date as yours."));
+  }
+
+  void ask_consistency() {
+    ask(&Choice::accepts, "Your reply", {{1, "Accept"}, {0, "Reject"}},
+        turn_.right.accepts == 1 ? "Raft would accept this request." : "Raft would reject this request.");
+    if (because_it_is_stale()) return;
+    const raft::Decision& check = *handling_.by(Rule::AppendConsistency);
+    const Index prev = message_.index;
+    if (check.taken) {
+      because(Situation::Matches, prev.is_zero()
+                                      ? "prevLogIndex is 0, and every log matches there."
+                                      : say("Your entry ", prev, " is of term ", message_.log_term,
+                                            ", as prevLogTerm says. So the logs are equal up to there."));
+    } else if (!check.holds[0]) {
+      because(Situation::Gap, say("prevLogIndex is ", prev, ", and you have no such entry. ", sender_,
+                                  " will try again from an earlier index."));
+    } else {
+      because(Situation::OtherTerm,
+              say("You have an entry ", prev, ", but of term ", node_.term_of(prev).term,
+                  ", and prevLogTerm is ", message_.log_term, ". The logs differ there."));
+    }
+  }
+
+  Index last_new() const { return message_.index + message_.entries.size(); }
+
+  void ask_deletion() {
+    const Index first = turn_.unconfirmed;
+    const Index last = turn_.before.last_index;
+    if (first > last) return;
+    const auto through = [&](Index end) {
+      return Prompt::Option{static_cast<std::int64_t>(end - first + 1),
+                            end == first ? say(first) : say(first, "–", end)};
+    };
+    std::vector<Prompt::Option> options{{0, "None"}};
+    if (first <= last_new() && last_new() < last) options.push_back(through(last_new()));
+    options.push_back(through(last));
+    const bool deletes = turn_.right.deletes > 0;
+    ask(&Choice::deletes, "Entries to delete", std::move(options),
+        !deletes        ? "Raft would delete nothing."
+        : first == last ? say("Raft would delete entry ", first, ".")
+                        : say("Raft would delete entries ", first, " to ", last, "."));
+    if (!deletes) {
+      return because(Situation::NoConflict,
+                     say("The request says nothing about index ", first,
+                         ", so nothing conflicts. The request may be late, and your later entries may be "
+                         "committed."));
+    }
+    because(
+        Situation::Conflict,
+        say("Your entry ", first, " is of term ", node_.term_of(first).term, ", and the leader's of term ",
+            message_.entries[static_cast<std::size_t>(first - message_.index - 1)].term,
+            ". A conflicting entry is deleted with all that follow it."));
+  }
+
+  void ask_commit(const std::set<std::uint64_t>& values) {
+    const bool stays = std::cmp_equal(turn_.right.commit, state_.commit.value());
+    ask(&Choice::commit, "Your commitIndex", numbers(values),
+        say("Raft would ", stays ? "leave commitIndex at " : "set commitIndex to ", turn_.right.commit,
+            "."));
+  }
+
+  void ask_follower_commit() {
+    const Index bound = std::max(state_.commit, last_new());
+    if (message_.commit <= state_.commit && bound == state_.commit) return;
+    ask_commit({state_.commit.value(), std::max(state_.commit, message_.commit).value(), bound.value()});
+    if (message_.commit <= state_.commit) {
+      because(Situation::CommitStays,
+              say("leaderCommit is ", message_.commit, ", which is not above your commitIndex ",
+                  state_.commit, ". To have an entry is not to know that it is committed."));
+    } else if (message_.commit > last_new()) {
+      because(Situation::CommitBounded,
+              say("leaderCommit is ", message_.commit,
+                  ", but this request confirms your log only through index ", last_new(), "."));
+    } else {
+      because(Situation::CommitFollows, say("leaderCommit is ", message_.commit,
+                                            ", and this request confirms your log at least that far."));
+    }
+  }
+
+  void ask_next_index() {
+    const std::uint64_t tried = message_.index.value() + 1;
+    if (tried == 1) return;  // a reply to a stale request names no index
+    ask(&Choice::next, "New nextIndex",
+        numbers({1, std::max<std::uint64_t>(tried, 3) - 2, tried - 1, tried}),
+        say("Figure 2 retries from index ", turn_.right.next, "."));
+    because(Situation::StepBack, say(sender_, " does not have your entry ", message_.index,
+                                     ". Figure 2 lowers nextIndex by one, from ", tried, " to ", tried - 1,
+                                     ". A larger step is safe, but may send entries that it has."));
+  }
+
+  void ask_leader_commit() {
+    const Index agreed = turn_.on_majority;
+    const Index last = turn_.before.last_index;
+    if (last <= state_.commit) return;
+    ask_commit({state_.commit.value(), std::clamp(message_.index, state_.commit, last).value(),
+                std::max(agreed, state_.commit).value(), last.value()});
+    const raft::Decision* commit = handling_.by(Rule::Commit);
+    if (because_it_is_stale() || commit == nullptr) return;
+    const std::string copies = say(commit->counted.size(), " of ", commit->voters, " servers");
+    const Index n(commit->values[0].number);
+    if (commit->taken) {
+      because(Situation::Commits,
+              say("Entry ", n, " is on ", copies, ", you included, and it is of your term ", state_.term,
+                  ".", n > state_.commit + 1 ? " That commits all before it." : ""));
+    } else if (commit->holds[1]) {
+      because(Situation::OldTerm,
+              say("Entry ", n, " is on ", copies, ", but it is of term ", commit->values[1].number,
+                  ", and you lead term ", state_.term,
+                  ". Counting copies commits only an entry of your own term, as Figure 8 explains."));
+    } else {
+      because(Situation::TooFewCopies,
+              say("No entry after your commitIndex is known to be on a majority. Entry ", n, " is on ",
+                  copies, ", you included, and needs ", commit->voters / 2 + 1, "."));
+    }
+  }
+
+  Turn& turn_;
+  const Handling& handling_;
+  const raft::RawNode& node_;  // before the message
+  const raft::Message& message_;
+  raft::HardState state_;
+  Role role_;
+  std::string sender_;
+};
+
+}  // namespace
+
+void add_prompts(Turn& turn, const Handling& handling, const sim::World& world) {
+  PromptWriter(turn, handling, world).write();
+}
+
+}  // namespace raftarium::classroom

@@ -1,0 +1,83 @@
+#include "classroom/submissions/task_set.h"
+
+#include "base/encoding.h"
+#include "base/writing_systems.h"
+#include "classroom/exercises/exercise.h"
+#include "json/did_you_mean.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+constexpr std::size_t kMaxLink = 8000;  // bytes
+
+std::string shortened(const std::string& title) {
+  return std::string(base::first_characters(title, TaskSet::kMaxTitle));
+}
+
+}  // namespace
+
+void TaskSet::toggle(const std::string& name) {
+  if (const std::size_t at = place(name); at > 0) {
+    names.erase(names.begin() + static_cast<std::ptrdiff_t>(at) - 1);
+  } else if (names.size() < kMaxTasks) {
+    names.push_back(name);
+  }
+}
+
+std::string to_link(const TaskSet& set) {
+  std::string link = "?set=";
+  for (std::size_t i = 0; i < set.names.size(); ++i)
+    link += (i == 0 ? "" : "+") + base::query_encoded(set.names[i]);
+  if (!set.title.empty()) link += "&title=" + base::query_encoded(set.title);
+  if (set.counts_first) link += "&count=first";
+  if (set.counts_turns) link += "&turns=points";
+  return set.id.empty() ? link : link + "&id=" + base::query_encoded(set.id);
+}
+
+bool is_task_set(std::string_view text) {
+  // If the link also contains a session or a submission, that takes precedence.
+  const bool has_more = text.find("#s=") != text.npos || text.find("#h=") != text.npos;
+  text = text.substr(0, text.find('#'));
+  return text.size() <= kMaxLink && !has_more && text.find_first_of("{\"\n") == text.npos &&
+         base::query_value(text, "set").has_value();
+}
+
+std::vector<std::string> names_in_set(std::string_view text) {
+  const std::string names = base::query_value(text, "set").value_or("");
+  std::vector<std::string> all;
+  for (std::size_t at = 0, end = 0; at < names.size(); at = end + 1) {
+    end = std::min(names.find_first_of(" ,", at), names.size());
+    all.push_back(names.substr(at, end - at));
+  }
+  return all;
+}
+
+LinkedTasks read_task_set(std::string_view text, const std::vector<std::string>& known) {
+  LinkedTasks read;
+  read.set.title = shortened(base::query_value(text, "title").value_or(""));
+  read.set.id = shortened(base::query_value(text, "id").value_or(""));
+  const std::string count = base::query_value(text, "count").value_or("any");
+  read.set.counts_first = count == "first";
+  if (count != "any" && count != "first")
+    read.wrong = "In this link, expected count=first or count=any, got \"" + shortened(count) + "\".";
+  const std::string turns = base::query_value(text, "turns").value_or("practice");
+  read.set.counts_turns = turns == "points";
+  if (turns != "practice" && turns != "points")
+    read.wrong = "In this link, expected turns=points or turns=practice, got \"" + shortened(turns) + "\".";
+  for (std::string name : names_in_set(text)) {
+    if (std::find(known.begin(), known.end(), name) == known.end()) name = present_name(name);
+    if (name.empty() || read.set.place(name) > 0) continue;
+    if (std::find(known.begin(), known.end(), name) != known.end()) {
+      read.set.toggle(name);
+    } else if (read.wrong.empty()) {
+      read.wrong = "This link names \"" + shortened(name) + "\", but there is no such lesson or exercise" +
+                   json::did_you_mean(name, known) + ".";
+    }
+  }
+  if (read.set.names.empty() && read.wrong.empty())
+    read.wrong = "This assignment's link names no lessons or exercises.";
+  return read;
+}
+
+}  // namespace raftarium::classroom
