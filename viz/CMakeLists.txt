@@ -63,18 +63,22 @@ raftarium_module(
     experiment/experiment_view.cpp experiment/losses_panel.cpp experiment/question_list.cpp experiment/study.cpp
     log_editor/answers_panel.cpp log_editor/grid_panel.cpp log_editor/log_editor.cpp log_editor/paste_report.cpp
     log_editor/table_draft.cpp log_editor/table_exercise.cpp
-    app/activity.cpp app/answer_activity.cpp app/answer_runner.cpp app/answer_rounds.cpp app/round_card.cpp
-    app/app.cpp app/assigned_scenario_activity.cpp app/changed_settings.cpp app/chapter_checker.cpp
-    app/catalog.cpp app/comparer.cpp app/counterexample_activity.cpp app/dispatcher.cpp app/document.cpp
-    app/document_loader.cpp app/exercise_activity.cpp app/exercising.cpp app/free_play.cpp app/game_activity.cpp
-    app/imported_tasks.cpp app/known_bugs.cpp app/laboratory_panels.cpp app/lesson_activity.cpp app/level_activity.cpp
-    app/notices.cpp app/opener.cpp app/question_activity.cpp app/rule_runner.cpp app/run_loader.cpp
-    app/scenario_editor.cpp
-    app/search_activity.cpp app/session_manager.cpp app/session_store.cpp app/settings_editor.cpp app/sharing.cpp
-    app/step_player.cpp app/student_work.cpp app/student_rounds.cpp app/submission_activity.cpp
-    app/submission_desk.cpp app/task_runner.cpp
-    app/turn_card.cpp app/verdict_seeker.cpp app/view_json.cpp app/view_manager.cpp app/welcome_activity.cpp
-    app/workbench.cpp
+    app/app.cpp app/dispatcher.cpp app/laboratory_panels.cpp app/notices.cpp
+    app/activities/activity.cpp app/activities/answer_activity.cpp app/activities/answer_rounds.cpp
+    app/activities/answer_runner.cpp app/activities/assigned_scenario_activity.cpp app/activities/chapter_checker.cpp
+    app/activities/counterexample_activity.cpp app/activities/exercise_activity.cpp app/activities/exercising.cpp
+    app/activities/free_play.cpp app/activities/game_activity.cpp app/activities/known_bugs.cpp
+    app/activities/lesson_activity.cpp app/activities/level_activity.cpp app/activities/question_activity.cpp
+    app/activities/round_card.cpp app/activities/search_activity.cpp app/activities/step_player.cpp
+    app/activities/submission_activity.cpp app/activities/task_runner.cpp app/activities/turn_card.cpp
+    app/activities/welcome_activity.cpp
+    app/document/changed_settings.cpp app/document/document.cpp app/document/document_loader.cpp app/document/opener.cpp
+    app/document/run_loader.cpp app/document/session_manager.cpp app/document/session_store.cpp app/document/sharing.cpp
+    app/document/view_json.cpp app/document/view_manager.cpp app/document/workbench.cpp
+    app/editors/comparer.cpp app/editors/rule_runner.cpp app/editors/scenario_editor.cpp app/editors/settings_editor.cpp
+    app/editors/verdict_seeker.cpp
+    app/student/catalog.cpp app/student/imported_tasks.cpp app/student/student_rounds.cpp app/student/student_work.cpp
+    app/student/submission_desk.cpp
     figure/figure.cpp figure/figure_step.cpp figure/parts.cpp
     video/answer_video.cpp video/camera.cpp video/capture_options.cpp video/capture_renderer.cpp video/colour_table.cpp
     video/gif.cpp video/vectors.cpp

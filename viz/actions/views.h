@@ -1,5 +1,5 @@
 #pragma once
-// The four views of the user's document (viz/app/document.h).
+// The four views of the user's document (viz/app/document/document.h).
 
 #include <array>
 #include <cstddef>

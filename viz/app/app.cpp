@@ -7,7 +7,7 @@
 #include "base/encoding.h"
 #include "json/json_writer.h"
 #include "search/search.h"
-#include "viz/app/view_json.h"
+#include "viz/app/document/view_json.h"
 
 namespace raftarium::viz {
 

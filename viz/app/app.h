@@ -15,12 +15,12 @@
 
 #include "base/result.h"
 #include "viz/actions/held_keys.h"
-#include "viz/app/activity.h"
-#include "viz/app/chapter_checker.h"
+#include "viz/app/activities/activity.h"
+#include "viz/app/activities/chapter_checker.h"
 #include "viz/app/dispatcher.h"
+#include "viz/app/editors/verdict_seeker.h"
 #include "viz/app/host.h"
 #include "viz/app/laboratory_panels.h"
-#include "viz/app/verdict_seeker.h"
 #include "viz/drawing/ui.h"
 #include "viz/screen/full_screen_view.h"
 

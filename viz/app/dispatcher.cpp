@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "viz/app/search_activity.h"
+#include "viz/app/activities/search_activity.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {

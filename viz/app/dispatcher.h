@@ -2,10 +2,10 @@
 // Dispatcher: after each picture, passes every command of the panels to the part of the program that carries it out.
 
 #include "viz/app/appearance.h"
-#include "viz/app/opener.h"
-#include "viz/app/rule_runner.h"
-#include "viz/app/scenario_editor.h"
-#include "viz/app/sharing.h"
+#include "viz/app/document/opener.h"
+#include "viz/app/document/sharing.h"
+#include "viz/app/editors/rule_runner.h"
+#include "viz/app/editors/scenario_editor.h"
 
 namespace raftarium::viz {
 

@@ -3,7 +3,7 @@
 #include "viz/actions/answer_card.h"
 #include "viz/actions/controls.h"
 #include "viz/actions/suggestions.h"
-#include "viz/app/activity.h"
+#include "viz/app/activities/activity.h"
 #include "viz/panels/compare/side_by_side.h"
 
 namespace raftarium::viz {

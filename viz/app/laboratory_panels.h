@@ -1,8 +1,8 @@
 #pragma once
 // LaboratoryPanels: what the laboratory adds to the common screen: its bars, its four views and its pop-ups.
 
-#include "viz/app/catalog.h"
-#include "viz/app/view_manager.h"
+#include "viz/app/document/view_manager.h"
+#include "viz/app/student/catalog.h"
 #include "viz/panels/settings/settings_parts.h"
 #include "viz/screen/panel_set.h"
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "viz/app/session_store.h"
+#include "viz/app/document/session_store.h"
 
 namespace raftarium::viz {
 

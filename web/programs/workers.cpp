@@ -8,7 +8,7 @@
 
 #include "hunt/whatif/whatif.h"
 #include "measure/results.h"
-#include "viz/app/chapter_checker.h"
+#include "viz/app/activities/chapter_checker.h"
 #include "web/programs/surface.h"
 
 // clang-format off

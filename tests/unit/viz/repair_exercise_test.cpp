@@ -5,7 +5,7 @@
 #include "gradebook/grade.h"
 #include "screen.h"
 #include "support/test.h"
-#include "viz/app/exercising.h"
+#include "viz/app/activities/exercising.h"
 
 namespace raftarium::viz {
 namespace {

@@ -1,4 +1,4 @@
-// The reader's progress. The laboratory uses the same store (viz/app/student_work.cpp).
+// The reader's progress. The laboratory uses the same store (viz/app/student/student_work.cpp).
 
 // Adds `key` to what is done, and returns all of that.
 export function progress(key = '') {

@@ -1,0 +1,303 @@
+// The buttons of a round: its puzzle, its question, and the search at the chapter's end.
+
+#include <algorithm>
+#include <utility>
+
+#include "classroom/answers/answer_check.h"
+#include "classroom/catalog/course.h"
+#include "viz/app/activities/answer_activity.h"
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+namespace {
+
+using Solver = classroom::AnswerPosition::Solver;
+
+std::optional<lab::Move> move_of(const sim::Command& command, const lab::Moves& possible,
+                                 const sim::World& world) {
+  lab::Move wanted{command.kind, command.node};
+  for (const auto& [id, flight] : world.flights()) {
+    if (id == command.message) wanted = {command.kind, flight.from(), flight.to()};
+  }
+  // The client's own button names no server.
+  const bool is_for_anyone = command.kind == sim::Command::Kind::Put &&
+                             (command.node == raft::kNone || command.node == sim::kTheLeader);
+  const auto found = std::find_if(possible.begin(), possible.end(), [&](const lab::Move& move) {
+    return move == wanted || (is_for_anyone && move.action == command.kind) ||
+           (command.message == 0 && move == lab::Move{command.kind, command.node, command.peer});
+  });
+  const bool is_one_link = command.kind == sim::Command::Kind::Heal && command.peer != raft::kNone;
+  return found != possible.end() && !is_one_link ? std::optional(*found) : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<RoundScene> AnswerActivity::scene() const {
+  if (!is_round() || phase() == Phase::Detour) return std::nullopt;
+  return scene_of(*played_, phase() == Phase::Running);
+}
+
+bool AnswerActivity::has_won() const {
+  return scene() == RoundScene::Broken ||
+         (scene() == RoundScene::Question && played_->attack && stop().variant == spec().usual);
+}
+
+bool AnswerActivity::is_stranger() const {
+  const auto is_done = [&](const lab::Answer& round) {
+    return bench().chrome().is_done(classroom::CourseItem{item().kind, round.id}.key());
+  };
+  return card_.is_built_in() && std::none_of(card_.chapter->answers.data(), card_.answer, is_done);
+}
+
+bool AnswerActivity::offers_search() const {
+  return scene() == RoundScene::Search && host_.search && !verdict_ &&
+         classroom::attack_refusal(*card_.answer).empty();
+}
+
+// Shows the consequences from move `shown_from` on, or their end if there is no such move.
+void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from) {
+  to.moves = std::move(moves);
+  to.step = to.first = std::nullopt;
+  bench().loader().add(play_moves(std::move(to), shown_from));
+}
+
+lab::Resumable<> AnswerActivity::play_moves(classroom::AnswerPosition to, std::size_t shown_from) {
+  auto played = co_await classroom::play_answer_in_parts(*card_.answer, std::move(to));
+  if (!played) co_return bench().say(played.error().message, true);
+  classroom::AnswerPosition& position = played->position;
+  const classroom::Attack& attack = *played->attack;
+  position.hint.reset();
+  if (shown_from < attack.moves.size()) position.step = attack.first_steps[shown_from];
+  // An attack that has won stays the reader's while it is played against the whole protocol.
+  const bool is_whole = is_open_board() && !position.off;
+  if (is_whole ? position.moves != this->position().moves : position.solver != Solver::ShowMe)
+    position.solver = attack.wins ? Solver::Reader : Solver::Unknown;
+  if (position.solver == Solver::Reader && attack.wins && card_.is_built_in()) {
+    const lab::BoardSwitch* off = played->switched_off();
+    work_.note_followed(off != nullptr ? classroom::key_of_broken_rule(*off)
+                                       : classroom::key_of_own_attack(*card_.answer));
+  }
+  if (attack.wins && !is_open_board())
+    work_.note_attack(card_, attack.moves, position.solver == Solver::ShowMe);
+  co_await open_run(std::move(*played), Arrival::AtOnce);
+}
+
+void AnswerActivity::show_solution() {
+  const bool is_due = scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack;
+  if (is_due && (!is_open_board() || position().off)) bench().loader().add(play_solution());
+}
+
+// A friend's attack may have been found against other rules.
+lab::Resumable<> AnswerActivity::play_solution() {
+  classroom::AnswerPosition to = position();
+  to.solver = Solver::ShowMe;
+  const auto friends = co_await classroom::play_attack_in_parts(*card_.answer, to.friends_moves, to.off);
+  const lab::BoardSwitch* off = played_->switched_off();
+  go_to_moves(to,
+              friends && friends->wins ? to.friends_moves
+              : off != nullptr         ? off->attack
+                                       : played_->puzzle().solution,
+              0);
+}
+
+// One rule is off at a time. The moves stay, unless they are a solution for another rule.
+void AnswerActivity::flip_switch(std::size_t number) {
+  if (number >= played_->puzzle().switches.size()) return;
+  classroom::AnswerPosition to = position();
+  lab::Moves moves = played_->attack->moves;
+  const bool has_won = played_->attack->wins;
+  const bool switches_on = to.off == number;
+  to.off = switches_on ? std::nullopt : std::optional(number);
+  to.friends_moves.clear();
+  if (!switches_on && to.solver != Solver::Unknown) moves.clear();
+  if (!switches_on || !has_won) to.solver = Solver::Unknown;
+  hints_seen_ = 0;
+  go_to_moves(std::move(to), std::move(moves), switches_on && has_won ? 0 : SIZE_MAX);
+}
+
+void AnswerActivity::start_over() {
+  if (!played_ || !played_->attack) return;
+  classroom::AnswerPosition to = position();
+  to.variant = spec().usual;
+  go_to_moves(std::move(to), {}, SIZE_MAX);
+}
+
+void AnswerActivity::give_up() {
+  if (!is_open_board()) return;
+  if (card_.is_built_in()) work_.note_followed(item().key());
+  if (card_.reading != nullptr && card_.reading->after(*card_.answer).answer == nullptr)
+    work_.note_followed(card_.reading->name);
+  finish();
+}
+
+void AnswerActivity::begin_search(const sim::WorldConfig& cluster) {
+  search_progress_ = text::kSearchBegins;
+  host_.search(lab::verdict_request(cluster));
+}
+
+bool AnswerActivity::next_in_round() {
+  if (scene() == RoundScene::Consequences) {
+    const std::vector<std::size_t>& firsts = played_->attack->first_steps;
+    const auto next_move =
+        std::upper_bound(firsts.begin(), firsts.end(), step() + (phase() == Phase::Running ? 0 : 1));
+    skip_to(next_move != firsts.end() ? *next_move - 1 : played_->last_step());
+  } else if (scene() == RoundScene::Broken) {
+    if (const std::optional<std::size_t> off = position().off) flip_switch(*off);
+  } else if (scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack) {
+    if (presents_) show_solution();  // a student's key, pressed once too often, must not cost the point
+  } else if (!offers_search()) {
+    return false;
+  } else if (!search_progress_) {
+    begin_search(played_->run.scenario.cluster);
+    show_step();
+  }
+  return true;
+}
+
+bool AnswerActivity::back_in_round() {
+  if (!scene()) return false;
+  classroom::AnswerPosition to = position();
+  if (scene() == RoundScene::Question && to.first) {
+    to.first.reset();
+    go(std::move(to), Arrival::AtOnce);
+  } else if ((is_in_puzzle(*scene()) || has_won()) && !to.moves->empty()) {
+    lab::Moves moves = played_->moves_so_far();
+    if (!moves.empty()) moves.pop_back();
+    go_to_moves(std::move(to), std::move(moves), SIZE_MAX);
+  } else if (classroom::stop_before(spec(), stop())) {
+    return false;
+  } else {
+    to.step = to.hint = std::nullopt;
+    to.moves.reset();
+    go(std::move(to), Arrival::AtOnce);
+  }
+  return true;
+}
+
+bool AnswerActivity::hint_in_round() {
+  if (has_won() && !position().moves->empty()) {
+    skip_to(played_->attack->first_steps.front());
+    return true;
+  }
+  if (!scene() || !is_in_puzzle(*scene())) return false;
+  if (is_open_board() && !position().off) return true;
+  hints_seen_ = std::max(hints_seen_, position().hint ? *position().hint + 1 : 0);
+  played_->position.hint = std::min(hints_seen_++, is_open_board() ? 1 : played_->puzzle().hints.size());
+  show_step();
+  return true;
+}
+
+void AnswerActivity::choose_option(std::size_t number) {
+  const std::vector<classroom::PlayedAnswer::Option> options = played_->options();
+  if (scene() != RoundScene::Question || number >= options.size()) return;
+  const std::size_t variant = options[number].variant;
+  if (options[number].asks_more) {
+    classroom::AnswerPosition to = position();
+    to.first = variant;
+    return go(std::move(to), Arrival::AtOnce);
+  }
+  if (position().tried.empty()) work_.note_repair(card_, spec().variants[variant].name);
+  // A reader who returns to a round knows its answer.
+  const auto is_mistake = [&](std::size_t tried) { return !spec().variants[tried].is_partly_right; };
+  if (!spec().variants[variant].adds.empty() &&
+      std::none_of(position().tried.begin(), position().tried.end(), is_mistake) && card_.is_built_in() &&
+      !bench().chrome().is_done(item().key()))
+    work_.note_followed(classroom::key_of_first_try(*card_.answer));
+  go(classroom::first_stop(spec(), variant), Arrival::Plays);
+}
+
+void AnswerActivity::arrive_in_round() {
+  constexpr double kGlanceS = 0.6;
+  constexpr double kLettersPerS = 30;
+  if (card_.is_solved) work_.note_solved(card_);
+  const std::vector<classroom::PlayedAnswer::Option> options = played_->options();
+  highlighted_ = 0;
+  while (highlighted_ + 1 < options.size() && options[highlighted_].has_failed) ++highlighted_;
+  unread_s_ = kGlanceS + static_cast<double>(played_->variant().steps[step()].says.size()) / kLettersPerS;
+  is_holding_ = false;
+}
+
+bool AnswerActivity::takes_remote() {
+  if (!presents_ || scene() != RoundScene::Question) return false;
+  choose_option(highlighted_);
+  return true;
+}
+
+bool AnswerActivity::takes_command(const sim::Command& command) {
+  watch_user();
+  if (!scene() || !(is_in_puzzle(*scene()) || has_won())) return false;
+  const bool awaits_move = scene() == RoundScene::AwaitsMove;
+  if (const auto move =
+          awaits_move ? move_of(command, played_->attack->next, timeline().world()) : std::nullopt) {
+    lab::Moves moves = *position().moves;
+    moves.push_back(*move);
+    go_to_moves(position(), moves, moves.size() - 1);
+  } else {
+    bench().say(awaits_move ? "That is no move in this turn. Click a server to see its moves."
+                : scene() == RoundScene::Consequences ? "Your last move is still playing."
+                : is_open_board()                     ? "You have won. Undo a move, or start over."
+                                  : "You have no move left. Go back one to try another.",
+                false);
+  }
+  return true;
+}
+
+// Time stands still while a caption is read, so Play means "hold this one" there, and "go on" the second time.
+void AnswerActivity::play_consequences(double real_s) {
+  if (bench().playback().playing()) {
+    bench().playback().pause();
+    is_holding_ = !is_holding_;
+    show_step();
+  }
+  if (is_holding_) return;
+  bench().wake();
+  unread_s_ -= real_s;
+  if (unread_s_ > 0) return;
+  // A move itself takes no time, so there is nothing to play before its step.
+  const std::vector<std::size_t>& firsts = played_->attack->first_steps;
+  const bool is_move = std::binary_search(firsts.begin(), firsts.end(), step() + 1);
+  go(classroom::AnswerStop{spec().usual, step() + 1}, is_move ? Arrival::AtOnce : Arrival::Plays);
+}
+
+// A round has no button to pause, so after an action outside of the turn, time stops by itself.
+void AnswerActivity::pace_detour(bool starts_anew) {
+  constexpr std::int64_t kDetourUs = 1'000'000;
+  if (starts_anew || phase() != Phase::Detour) detour_stop_us_ = timeline().now_us() + kDetourUs;
+  if (is_round() && timeline().now_us() >= detour_stop_us_) bench().playback().pause();
+}
+
+void AnswerActivity::show_promise() {
+  Guidance& guide = bench().selection().guide;
+  guide.promise.clear();
+  if (is_open_board()) {
+    const sim::World& world = timeline().world();
+    const sim::Request* lost = classroom::lost_write(world);
+    if (lost == nullptr && !world.violations().empty()) lost = classroom::write_that_leader_lacks(world);
+    guide.outlook = classroom::outlook_of(world);
+    if (lost != nullptr) guide.outlook->confirmed = lost->key() + "=" + lost->written();
+    if (!guide.outlook->confirmed.empty()) guide.promise = guide.outlook->confirmed + " is saved";
+    guide.is_promise_broken = lost != nullptr;
+    return;
+  }
+  if (!played_->attack || (stop().variant != spec().usual && &played_->variant() != spec().right_option()))
+    return;
+  const sim::Request* write = classroom::promised_write(played_->puzzle(), timeline().world());
+  if (write != nullptr && write->state == sim::RequestState::Committed)
+    guide.promise = write->key() + "=" + write->written() + " is saved";
+  guide.is_promise_broken = has_won();
+}
+
+void AnswerActivity::searched(const std::string& report, bool done) {
+  if (!search_progress_) return;
+  search_progress_ = report;
+  if (done) {
+    search_progress_.reset();
+    auto verdict = lab::parse_verdict(report);
+    if (verdict) verdict_ = std::move(*verdict);
+    if (!verdict) bench().say(report, true);
+  }
+  if (scene() == RoundScene::Search || board_before() != nullptr) show_step();
+  bench().wake();
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,191 @@
+#include "viz/app/activities/exercise_activity.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr double kLongestGapS = 0.1;  // a longer gap between two pictures was not spent on the exercise
+
+// A bit for each kind of command that Exercising::refusal() can accept.
+std::uint64_t allowed_acts_of(const classroom::Exercise& exercise) {
+  using Kind = classroom::ExerciseKind;
+  if (exercise.goals.empty() && exercise.kind() != Kind::FindBug && exercise.kind() != Kind::Repair)
+    return 0;
+  std::uint64_t acts = 0;
+  for (const auto& allowance : exercise.allowed)
+    acts |= std::uint64_t{1} << static_cast<unsigned>(allowance.kind);
+  for (unsigned bit = 0; exercise.allowed.empty() && bit < 64; ++bit) {
+    const auto kind = static_cast<sim::Command::Kind>(bit);
+    if (!sim::is_operation(kind) && kind != sim::Command::Kind::Decide) acts |= std::uint64_t{1} << bit;
+  }
+  return acts;
+}
+
+}  // namespace
+
+void ExerciseActivity::begin() {
+  bench().playback().pause();
+  bench().playback().set_speed(kUsualSpeed);
+  // The stage must not invite actions where the task is to watch.
+  bench().selection().guide.mode = own().goals.empty() ? Guidance::Mode::Task : Guidance::Mode::FreePlay;
+  bench().selection().guide.allowed_acts = allowed_acts_of(own());
+  // A prediction only plays its run. The other kinds move in time, and a fault is looked for in all panels.
+  using Kind = classroom::ExerciseKind;
+  bench().sight().timeline = own().kind() != Kind::Predict;
+  bench().sight().story = own().kind() == Kind::FindBug || own().kind() == Kind::Repair;
+  // The ring shows only the end of each log.
+  const bool lacks_logs = !timeline().scenario().cluster.logs.empty() && !bench().selection().stage.rows;
+  if (own().states_answers() || lacks_logs) bench().selection().open(Tab::Logs);
+  if (own().states_answers()) bench().selection().dock.high = true;  // the logs are the question
+  show();
+}
+
+void ExerciseActivity::end() {
+  bench().sight() = {};
+  bench().playback().set_speed(kAutoSpeed);
+  bench().selection().guide.mode = Guidance::Mode::FreePlay;
+  bench().selection().guide.allowed_acts.reset();
+  if (own().states_answers() || bench().selection().tab == Tab::Logs) bench().selection().close_dock();
+}
+
+// A built-in task names the settings that matter. A teacher's own task may rely on the bar.
+SettingsAccess ExerciseActivity::settings() const {
+  const bool is_built_in = classroom::find_exercise(own().name) != nullptr;
+  return {is_built_in ? SettingsAccess::Kind::Hidden : SettingsAccess::Kind::Locked};
+}
+
+void ExerciseActivity::show() {
+  Card card = progress_.card();
+  const Chrome& chrome = bench().chrome();
+  card.is_uncounted = needs_id_;
+  if (progress_.solved()) offer_what_follows(own(), chrome, card);
+  if (own().has_rounds() && chrome.is_done(own().name) && !progress_.solved())
+    card.text.insert(card.text.begin(), lab::paragraph(text::kOnlyPractice));
+  if (chrome.set && chrome.set->counts_first && chrome.set->place(own().name) > 0 &&
+      own().has_fixed_question()) {
+    const classroom::SubmittedWork* stored = work_.find(own().name);
+    const bool has_failed = stored != nullptr && stored->revision == own().revision &&
+                            classroom::fails_at_first(own(), *stored);
+    const char* terms = has_failed && !progress_.solved() ? text::kFirstWasWrong : text::kOnlyFirstCounts;
+    card.text.insert(card.text.begin(), lab::paragraph(terms, lab::Phrase::Face::Strong));
+    if (has_failed && progress_.solved()) card.verdict += std::string(" ") + text::kNotAtFirst;
+  }
+  bench().show(std::move(card));
+}
+
+void ExerciseActivity::keep_submission() {
+  if (auto fresh = progress_.take_submission()) work_.add(std::move(*fresh), progress_.solved());
+}
+
+// The answer was judged when it was given, so judging it again is not another attempt.
+void ExerciseActivity::recall_answer() {
+  const classroom::SubmittedWork* before = work_.find(own().name);
+  if (before != nullptr && before->revision == own().revision &&
+      bench().chrome().is_done(classroom::present_name(own().name)))
+    progress_.answer_again(before->work, timeline());
+  progress_.take_submission();
+}
+
+void ExerciseActivity::show_solved() {
+  const classroom::SubmittedWork* before = work_.find(own().name);
+  if (own().has_rounds()) return;
+  if (before != nullptr && before->revision != own().revision) return;  // its answers are others now
+  if (progress_.waits_for_answer() && !own().states_answers()) bench().seek(timeline().scenario().end_us());
+  recall_answer();
+  show();
+}
+
+void ExerciseActivity::restore(const lab::KeptSession& /*session*/) {
+  progress_.look_again(timeline());
+  recall_answer();
+  show();
+}
+
+// The exercise begins again as the new student's variant.
+void ExerciseActivity::student_changed() {
+  const auto known = find_exercise(imported_, own().name);
+  navigator().begin_exercise(known ? *known : own(), true);
+}
+
+bool ExerciseActivity::is_overtaken() {
+  if (!own().has_rounds() || progress_.is_settled() || work_.next_attempt(own()).round <= own().round)
+    return false;
+  back();
+  bench().say(text::kAnsweredElsewhere, false);
+  return true;
+}
+
+void ExerciseActivity::next() {
+  if (progress_.solved()) return navigator().open_next_exercise(own().name);
+  if (progress_.is_settled()) return back();
+  if (progress_.repairs() || is_overtaken()) return;  // a rule's field has the button that checks
+  progress_.check(timeline());
+  keep_submission();
+  show();
+}
+
+void ExerciseActivity::hint() {
+  if (progress_.offers_submission()) {
+    bench().selection().wanted_popup = "hand_in";
+  } else {
+    progress_.hint();
+    show();
+  }
+}
+
+void ExerciseActivity::choose(std::size_t answer) {
+  if (is_overtaken()) return;
+  const bool predicts = progress_.waits_for_answer() && experiment().empty() && !own().states_answers();
+  progress_.choose(answer, timeline());
+  keep_submission();
+  show();
+  if (!predicts || progress_.waits_for_answer() || timeline().now_us() >= timeline().scenario().end_us())
+    return;
+  // The user waits for the result now, so the rest takes 12 s if the fastest speed allows it.
+  constexpr double kMaxS = 12;
+  bench().playback().hurry(timeline().scenario().end_us() - timeline().now_us(), kMaxS);
+  bench().playback().play();
+}
+
+void ExerciseActivity::write(const std::string& answer) {
+  progress_.write(answer, timeline());
+  keep_submission();
+  show();
+}
+
+void ExerciseActivity::play(std::int64_t to_us) {
+  const std::int64_t end_us = timeline().scenario().end_us();
+  to_us = std::min(to_us, std::max(end_us, timeline().now_us()));
+  const bool news = play_until(to_us, [&] { return progress_.look(timeline()); });
+  const bool is_at_end = timeline().now_us() >= end_us;
+  if ((news && progress_.solved()) || is_at_end) bench().playback().pause();
+  if (!news) {
+    if (is_at_end) bench().say(text::kExerciseIsOver, false);
+    return;
+  }
+  if (own().goals.empty()) bench().playback().set_speed(kUsualSpeed);  // choose() had made it faster
+  keep_submission();
+  show();
+}
+
+void ExerciseActivity::moved() {
+  progress_.look_again(timeline());
+  keep_submission();
+  show();
+}
+
+std::string ExerciseActivity::refusal(const sim::Command& command) const {
+  return progress_.refusal(timeline(), command);
+}
+
+void ExerciseActivity::begin_picture(double real_s) { progress_.spend(std::min(real_s, kLongestGapS)); }
+
+void ExerciseActivity::trim(Frame& frame) const {
+  if (progress_.is_quiet()) progress_.keep_quiet(frame);
+}
+
+}  // namespace raftarium::viz

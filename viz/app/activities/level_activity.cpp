@@ -1,0 +1,153 @@
+#include "viz/app/activities/level_activity.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "viz/app/activities/exercising.h"
+#include "viz/app/activities/turn_card.h"
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+namespace {
+
+// Time runs slowly for so long before and after a turn, while its message or the reply is on its way.
+constexpr sim::TimeUs kNearTurnUs = 12'000;
+
+}  // namespace
+
+void LevelActivity::begin() {
+  for (const lab::JournalItem& item : so_far_ ? lab::journal_of(*so_far_) : lab::Journal()) {
+    if (!replay_turn(item.command.choice, own_.scenario.duration_us)) break;
+  }
+  GameActivity::begin();
+}
+
+void LevelActivity::end() {
+  GameActivity::end();
+  bench().playback().set_speed(kAutoSpeed);
+}
+
+bool LevelActivity::is_asked(const classroom::Turn& turn) const {
+  return played().size() < own_.turns.size() && turn.id == own_.turns[played().size()].id;
+}
+
+bool LevelActivity::is_solved() const { return right_turns(played()) == own_.turns.size(); }
+
+// After a mistake, this game can no longer solve the level.
+bool LevelActivity::offers_new_game() const {
+  return phase() == Phase::Asking && right_turns(played()) < played().size() &&
+         !bench().selection().presenting;
+}
+
+bool LevelActivity::may_answer() {
+  const classroom::Work due = work_.next_attempt(own_);
+  const std::size_t stored = due.recording ? lab::journal_of(*due.recording).size() : 0;
+  if (std::pair(due.round, stored) <= std::pair(own_.round, played().size())) return true;
+  navigator().repeat_exercise(own_, 0);
+  bench().say(text::kAnsweredElsewhere, false);
+  return false;
+}
+
+void LevelActivity::answered() {
+  const auto missed = classroom::missed_rules(played());
+  const auto seconds = static_cast<std::uint32_t>(seconds_);
+  seconds_ -= seconds;
+  work_.add({own_.name,
+             own_.revision,
+             {"", timeline().recording(false), "", own_.round},
+             played().size() == 1 ? 1U : 0U,
+             seconds,
+             missed.empty() ? "" : missed.front()->name},
+            is_solved());
+}
+
+void LevelActivity::go_on() {
+  if (played().size() < own_.turns.size()) return GameActivity::go_on();
+  bench().playback().pause();
+  bench().playback().set_speed(kAutoSpeed);
+  timeline().run_until(own_.scenario.duration_us);
+  enter(Phase::Over);
+}
+
+void LevelActivity::next() {
+  if (phase() != Phase::Over) return GameActivity::next();
+  is_solved() ? navigator().open_next_exercise(own_.name) : back();
+}
+
+void LevelActivity::hint() {
+  if (phase() == Phase::Over) return bench().open_popup("hand_in");
+  offers_new_game() ? back() : GameActivity::hint();
+}
+
+// In free play the student could watch the rest of the game.
+void LevelActivity::leave() {
+  has_secrets() ? navigator().close_cluster() : navigator().leave_activity(false);
+}
+
+std::string LevelActivity::refusal(const sim::Command& /*command*/) const {
+  return "In a level, you only decide for your server.";
+}
+
+void LevelActivity::begin_picture(double real_s) {
+  constexpr double kLongestGapS = 0.1;  // a longer gap between two pictures was not spent on the game
+  constexpr double kBetweenS = 1.5;
+  constexpr int kNearSpeed = kUsualSpeed - 3;
+  seconds_ += std::min(real_s, kLongestGapS);
+  GameActivity::begin_picture(real_s);
+  if (phase() != Phase::Waiting || played().size() >= own_.turns.size()) return;
+  const sim::TimeUs from_us = played().empty() ? 0 : played().back().turn.arrives_us + kNearTurnUs;
+  const sim::TimeUs to_us = own_.turns[played().size()].arrives_us - kNearTurnUs;
+  bench().playback().set_speed(kNearSpeed);
+  if (from_us <= timeline().now_us() && timeline().now_us() < to_us)
+    bench().playback().hurry(to_us - from_us, kBetweenS);
+}
+
+void LevelActivity::play(std::int64_t to_us) {
+  if (phase() == Phase::Waiting && played().size() < own_.turns.size()) {
+    const sim::TimeUs near_us = own_.turns[played().size()].arrives_us - kNearTurnUs;
+    if (timeline().now_us() < near_us) to_us = std::min(to_us, near_us);
+  }
+  GameActivity::play(to_us);
+}
+
+void LevelActivity::trim(Frame& frame) const {
+  GameActivity::trim(frame);
+  frame.read_only = true;
+}
+
+void LevelActivity::complete(Card& card) const {
+  using Mark = Card::Choice::Mark;
+  const std::size_t done = played().size();
+  for (const classroom::PlayedTurn& one : played())
+    card.dots.push_back(one.choice == sim::Choice{}                                 ? Mark::None
+                        : classroom::first_mistake(one.turn, one.choice) == nullptr ? Mark::Right
+                                                                                    : Mark::Wrong);
+  if (phase() == Phase::Asking) card.dots.push_back(Mark::Chosen);
+  card.dots.resize(own_.turns.size(), Mark::None);
+  card.part_of =
+      base::text("Decision ", phase() == Phase::Judged ? done : done + 1, " of ", own_.turns.size());
+  card.leave = text::kLeaveExercise;
+  card.is_uncounted = true;
+  card.still = phase() != Phase::Over;
+  if (phase() == Phase::Waiting && done == 0) {
+    card.text.push_back(lab::paragraph(own_.task));
+    card.text.push_back(lab::paragraph(base::text(
+        "Time stops for ", own_.turns.size(),
+        " decisions, and your server handles all other messages by itself. The others appear as you last "
+        "heard from them. ",
+        bench().chrome().is_done(own_.name) ? text::kOnlyPractice
+                                            : "A game without a mistake solves the level.")));
+  }
+  if (offers_new_game()) card.hint = "New game";
+  if (phase() != Phase::Over) return;
+  card.part_of = is_solved() ? "Solved" : "Not solved yet";
+  card.text.insert(
+      card.text.begin(),
+      lab::paragraph(is_solved() ? "You can now replay the game, and see what the other servers knew."
+                                 : "A game without a mistake solves the level."));
+  card.button = "New game";
+  card.hint = text::kSubmit;
+  if (is_solved()) offer_what_follows(own_, bench().chrome(), card);
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,45 @@
+#pragma once
+// SubmissionActivity: a teacher looks at the work that a student has handed in. Each exercise is judged again, and
+// played as the student solved it.
+
+#include <optional>
+#include <vector>
+
+#include "classroom/submissions/submission.h"
+#include "viz/app/activities/free_play.h"
+
+namespace raftarium::viz {
+
+class SubmissionActivity : public FreePlay {
+ public:
+  // For each submission the student's variant of its exercise, or nullopt if that is unknown.
+  using Exercises = std::vector<std::optional<classroom::Exercise>>;
+
+  // REQUIRES: the submission has submissions.
+  SubmissionActivity(Workbench& bench, Exercises exercises, classroom::Submission all)
+      : FreePlay(bench), exercises_(std::move(exercises)), all_(std::move(all)) {}
+
+  void begin() override;
+  // The run becomes a session of its own, or a reload would open the submission again.
+  void leave() override {
+    navigator().leave_activity(true);
+    bench().note_change();
+  }
+  void choose(std::size_t submission) override;
+  void too_long(const std::string& refusal) override;
+  void ask() override {}
+  bool allows_edits() const override { return false; }
+  bool shares_cluster() const override { return false; }
+
+ private:
+  lab::Resumable<> judge_all();
+  void show();
+
+  Exercises exercises_;
+  classroom::Submission all_;
+  std::vector<classroom::Judgement> judgements_;  // of the first exercises, as far as they have been judged
+  std::string unjudged_ = "It is being judged.";  // stands for the others
+  std::size_t chosen_ = 0;
+};
+
+}  // namespace raftarium::viz

@@ -1,0 +1,54 @@
+#pragma once
+// WelcomeActivity: the first visit. A cluster elects leaders, replicates writes and survives crashes by itself, until
+// the visitor begins the story or takes over.
+//
+// The writes and crashes are not actions of the scenario, so none is left to happen after the visitor has taken over.
+
+#include <cstddef>
+#include <cstdint>
+
+#include "viz/app/activities/activity.h"
+
+namespace raftarium::viz {
+
+class WelcomeActivity : public Activity {
+ public:
+  // `waits`: time does not run until the visitor presses Play.
+  WelcomeActivity(Workbench& bench, bool waits) : Activity(bench), waits_(waits) {}
+
+  void begin() override;
+  void end() override;
+
+  void next() override { wants_course_ = true; }
+  void leave() override;
+
+  void play(std::int64_t to_us) override;
+  void next_moment() override {}
+  void previous_moment() override {}
+  void moved() override { leave(); }
+  void acted(const sim::Command& command, bool on_new_branch) override;
+  void follow() override;
+
+  // A screen reader would read the endless story over the two choices.
+  bool is_quiet() const override { return true; }
+  void trim(Frame& frame) const override { frame.story.clear(); }
+  bool shares_cluster() const override { return false; }
+
+ private:
+  enum class Scene : std::uint8_t { Election, Leader, Restart, Write, Committed, Crash };
+
+  void open_cluster();
+  void enter(Scene scene);
+  void show_card();
+  bool is_scene_over() const;
+  void next_scene();
+
+  bool waits_;
+  bool wants_course_ = false;  // it opens as soon as the page has the chapters
+  bool names_item_ = false;    // the button says where a returning reader goes on
+  Scene scene_ = Scene::Election;
+  std::int64_t since_us_ = 0;  // when the scene began
+  std::size_t round_ = 0;      // leaders that have crashed
+};
+
+}  // namespace raftarium::viz

@@ -1,0 +1,135 @@
+#include "viz/app/document/session_manager.h"
+
+#include "lab/scenario/release.h"
+#include "viz/actions/link_view.h"
+#include "viz/app/activities/activity.h"
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+namespace {
+
+// "3 branches, left at 4.2 s"
+std::string how_far(const lab::KeptSession& session) {
+  const std::size_t count = session.branches.all.size();
+  std::string place = std::to_string(count) + (count == 1 ? " branch" : " branches");
+  if (!session.lesson.name.empty())
+    place = "Step " + std::to_string(session.lesson.at + 1) + " of a lesson";
+  if (!session.exercise.empty()) place = "Exercise";
+  return place + ", left at " + kept(text::seconds(session.branches.time_us, 1)) + " s";
+}
+
+// Anything else opens again from its link.
+bool is_worth_storing(Workbench& bench) {
+  return bench.is_edited() || !bench.timeline().plays_original() || bench.timeline().kept().has_acts();
+}
+
+}  // namespace
+
+void SessionManager::open(const std::string& name, lab::Scenario scenario, bool built_in) {
+  const bool has_work = bench_.has_cluster() && is_worth_storing(bench_);
+  const std::string title = has_work ? bench_.timeline().root_scenario().title : "";
+  const bool can_return = leave();
+  bench_.load(name, std::move(scenario), built_in);
+  if (can_return && has_work) bench_.say("Undo returns to your session in “" + title + "”.", false);
+  if (!warning_.empty()) bench_.say(std::exchange(warning_, {}), true);
+  announce();
+}
+
+void SessionManager::announce(bool stays) const {
+  if (!host_.opened) return;
+  const Activity::Task task = bench_.activity().task();
+  Opened now{"scenario", bench_.chrome().scenario, place_.number, {}, stays};
+  if (bench_.is_led()) now.kind = task.kind, now.name = task.name;
+  if (const auto brings = imported_.link_to(task.name, bench_.chrome().set)) now.brings = *brings;
+  host_.opened(now);
+}
+
+lab::KeptSession SessionManager::session() const {
+  lab::KeptSession session;
+  session.name = bench_.chrome().scenario;
+  session.built_in = bench_.is_built_in() && bench_.timeline().cursor(0).plays_original();
+  session.playing = bench_.playback().playing();
+  session.scenario = bench_.timeline().root_to_save();
+  session.branches = bench_.timeline().kept();
+  session.release = lab::this_release();
+  if (const SideBySide* runs = bench_.runs(); bench_.has_variant()) {
+    for (std::size_t at = 0; at < session.branches.all.size(); ++at) {
+      if (session.branches.all[at].id == runs->other().branch()) session.other = at;
+    }
+    session.other_is_a = runs->other_is_a();
+  }
+  store_notes(bench_.notes(), session);
+  if (bench_.view() != View::Watch) session.view = view_info(bench_.view()).name;
+  if (bench_.is_led()) {
+    auto brings = imported_.link_to({bench_.activity().task().name});
+    if (!brings) return session;  // a lesson or exercise from a file that is too long to be stored
+    session.brings = std::move(*brings);
+  }
+  bench_.activity().keep(session);
+  return session;
+}
+
+void SessionManager::keep() { put(bench_.activity().is_over(false)); }
+
+// `is_over`: the gallery no longer offers the session. Only the way back leads there.
+void SessionManager::put(bool is_over, bool even_untouched) {
+  if (!bench_.has_cluster() || !host_.keep || bench_.is_finished_lesson()) return;
+  const Activity& activity = bench_.activity();
+  lab::KeptSession now = session();
+  if (now.activity && now.activity->player == 0 && bench_.can_travel(Direction::Back))
+    now.activity->origin = bench_.history().steps(Direction::Back).back().place.first;
+  if (!activity.shares_cluster() && now.exercise.empty()) return;
+  // The first visit's cluster has no link, so only its session can bring it back after a reload.
+  const bool has_link = now.name != kNewClusterName || now.built_in || bench_.is_led();
+  if (has_link && place_.number == 0 && !is_worth_storing(bench_) && now.lesson.at == 0 && !now.activity &&
+      !even_untouched) {
+    if (host_.unkept && !bench_.is_led())
+      host_.unkept(moment_in_link(now.scenario.cluster.version, bench_.timeline().now_us(), now.playing,
+                                  bench_.selection()));
+    return;
+  }
+  const std::string title = now.lesson.name.empty() ? now.scenario.title : activity.task().title;
+  const bool fitted_before =
+      std::exchange(fits_, store_.put(place_, title, is_over ? "" : how_far(now), now));
+  if (fitted_before && !fits_)
+    bench_.say("This session has become too large to store on this device. Save it as a file.", true);
+}
+
+bool SessionManager::leave() {
+  const bool was_led = bench_.is_led();
+  const bool shares_cluster = bench_.activity().shares_cluster();
+  const bool is_disposable = was_led || bench_.activity().is_disposable();
+  put(bench_.activity().is_over(true));
+  fits_ = true;
+  bench_.begin_free_play();
+  if (was_led || bench_.is_finished_lesson()) place_ = {};  // the cluster on its own is another session
+  if (!shares_cluster) bench_.take();
+  if (!bench_.has_cluster() || bench_.is_finished_lesson() || (is_disposable && !is_worth_storing(bench_)))
+    return false;
+  bench_.history().record({.document = bench_.document(), .place = std::exchange(place_, {})}, false);
+  bench_.take();
+  return true;
+}
+
+void SessionManager::travel(Direction direction) {
+  const Document present = bench_.document();
+  const bool leaves = bench_.history().steps(direction).back().document.serial != present.serial;
+  if (leaves) keep();
+  // Settings show in every view. Any other edit is taken back in the view in which it was made.
+  const UndoHistory::Step& ahead = bench_.history().steps(direction).back();
+  const bool stays = !ahead.setting.empty() && (present.view != View::Compare || ahead.document.other);
+  UndoHistory::Step next = bench_.history().travel(direction, present, place_, stays);
+  if (stays) next.document.view = present.view;
+  if (leaves) {
+    bench_.begin_free_play();
+    place_ = next.place;
+  }
+  bench_.revert(next.document);
+  bench_.notices().dismiss();
+  bench_.activity().reverted();
+  if (!leaves) return;
+  if (bench_.selection().shows_decisions()) bench_.screen().mark_violations_seen();
+  announce();
+}
+
+}  // namespace raftarium::viz

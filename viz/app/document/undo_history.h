@@ -1,0 +1,60 @@
+#pragma once
+// UndoHistory: the documents before and after the present one. It is the only undo stack, for edits in every view.
+
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "viz/app/document/document.h"
+#include "viz/app/document/session_store.h"
+
+namespace raftarium::viz {
+
+class UndoHistory {
+ public:
+  static constexpr std::size_t kMaxSteps = 500;
+
+  struct Step {
+    Document document;
+    std::string setting{};        // that the edit changed; empty for other edits
+    bool is_in_task = false;      // the edit was made in a lesson or an exercise
+    SessionStore::Place place{};  // where the document was stored, if another one was opened next
+  };
+
+  // Adds the state before an edit. With `continues`, the edit joins the last one, unless something came between.
+  void record(Step before, bool continues) {
+    const bool joins = std::exchange(is_open_, true) && continues && past_.back().setting == before.setting;
+    future_.clear();
+    if (joins) return;
+    if (past_.size() == kMaxSteps) past_.erase(past_.begin());
+    past_.push_back(std::move(before));
+  }
+  // Oldest first for Direction::Back. The last step is the next one in both directions.
+  const std::vector<Step>& steps(Direction direction) const {
+    return direction == Direction::Back ? past_ : future_;
+  }
+  // Exchanges the present document for the next one in this direction. REQUIRES: there is one. The way back
+  // counts as a change of a setting only if this way does.
+  Step travel(Direction direction, Document present, const SessionStore::Place& place, bool as_setting) {
+    std::vector<Step>& from = direction == Direction::Back ? past_ : future_;
+    Step next = std::move(from.back());
+    from.pop_back();
+    (direction == Direction::Back ? future_ : past_)
+        .push_back({std::move(present), as_setting ? next.setting : "", next.is_in_task, place});
+    is_open_ = false;
+    return next;
+  }
+  void forget_tasks() {
+    for (std::vector<Step>* steps : {&past_, &future_}) {
+      if (std::erase_if(*steps, [](const Step& step) { return step.is_in_task; }) > 0) is_open_ = false;
+    }
+  }
+
+ private:
+  std::vector<Step> past_;
+  std::vector<Step> future_;
+  bool is_open_ = false;  // the last change of the history was record()
+};
+
+}  // namespace raftarium::viz

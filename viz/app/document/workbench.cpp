@@ -1,0 +1,420 @@
+#include "viz/app/document/workbench.h"
+
+#include <string_view>
+#include <utility>
+
+#include "classroom/catalog/library.h"
+#include "lab/scenario/release.h"
+#include "lab/scenario/rollout.h"
+#include "lab/scenario/scripted_cluster.h"
+#include "lab/telling/leases.h"
+#include "lab/timeline/play.h"
+#include "lab/timeline/present_cluster.h"
+#include "viz/actions/acts.h"
+#include "viz/app/activities/free_play.h"
+#include "viz/drawing/text.h"
+#include "viz/frame/summary.h"
+
+namespace raftarium::viz {
+
+Workbench::Workbench(Chrome& chrome, Pacer& pacer, std::function<void()> cleared)
+    : chrome_(chrome),
+      pacer_(pacer),
+      cleared_(std::move(cleared)),
+      activity_(std::make_unique<FreePlay>(*this)) {
+  source_.set_filter(activity_.get());
+}
+
+Workbench::~Workbench() = default;
+
+void Workbench::clear() {
+  cleared_();
+  take();
+  history_.forget_tasks();
+  if (std::exchange(has_fitted_speed_, false)) playback().set_speed(kAutoSpeed);
+  screen_.commands().clear();
+  built_in_ = greets_ = is_finished_lesson_ = false;
+  chrome_.card.reset();
+  chrome_.comparison.reset();
+  chrome_.report.clear();
+  notices_.dismiss();
+  Selection& old = selection();
+  Selection fresh;
+  fresh.tab = old.tab;
+  fresh.stage.rows = old.stage.rows;
+  fresh.dock.high = old.dock.high;
+  fresh.dock.is_open = old.dock.is_open;
+  fresh.presenting = old.presenting;
+  fresh.all_controls = old.all_controls;
+  fresh.gallery.making.set = std::move(old.gallery.making.set);
+  old = std::move(fresh);
+}
+
+void Workbench::tell_warnings(const lab::Scenario& scenario) {
+  if (!scenario.warnings.empty()) say("Warning: " + scenario.warnings.front() + '.', false);
+}
+
+void Workbench::load(const std::string& name, lab::Scenario scenario, bool built_in) {
+  load(name, lab::Timeline(std::move(scenario)), built_in);
+}
+
+void Workbench::load(const std::string& name, lab::Timeline begun, bool built_in) {
+  clear();
+  put({std::move(begun), classroom::stem(name), built_in});
+  tell_warnings(timeline().scenario());
+  if (const auto warning = lab::warning_about(timeline().scenario()); !warning.empty()) say(warning, true);
+  if (const auto& recording = timeline().scenario().recording) {
+    // The recording opens at the moment at which it was shared.
+    seek(recording->at_us);
+    playback().pause();
+    if (!is_seeking()) compare_with_recording();
+  } else {
+    playback().play();
+  }
+  refresh();
+}
+
+void Workbench::put(Cluster cluster) {
+  take();
+  serial_ = ++serials_;
+  changed_settings_ = {};
+  source_.open(std::move(cluster.timeline));
+  chrome_.scenario = std::move(cluster.name);
+  chrome_.card.reset();
+  built_in_ = cluster.built_in;
+  pacer_.invalidate();
+}
+
+std::optional<Workbench::Cluster> Workbench::take() {
+  runs_.reset();
+  set_view(View::Watch);
+  preview_.close();
+  set_notes({});
+  is_edited_ = false;
+  std::optional<lab::Timeline> timeline = source_.close();
+  if (!timeline) return std::nullopt;
+  return Cluster{std::move(*timeline), chrome_.scenario, built_in_};
+}
+
+Document Workbench::document() const {
+  Document document{serial_, chrome_.scenario, built_in_, source_.timeline().state(), std::nullopt,
+                    false,   notes_,           view()};
+  document.answer = screen_.selection().answer;
+  if (!has_variant()) return document;
+  document.other = runs_->other().branch();
+  document.other_is_a = runs_->other_is_a();
+  return document;
+}
+
+void Workbench::revert(const Document& document) {
+  const std::int64_t timeout_us = has_cluster() ? timeline().scenario().cluster.shortest_election_us() : 0;
+  runs_.reset();
+  if (has_cluster() && document.serial == serial_) {
+    source_.cancel_seek();
+    const sim::WorldConfig cluster = timeline().scenario().cluster;
+    timeline().revert(document.runs);
+    source_.rebuild();
+    if (!lab::is_same_cluster(cluster, timeline().scenario().cluster)) forget_ids();
+  } else {
+    forget_ids();
+    put({lab::Timeline(document.runs), document.name, document.built_in});
+    serial_ = document.serial;
+    selection().answer = document.answer;
+  }
+  if (has_fitted_speed_ && timeout_us != timeline().scenario().cluster.shortest_election_us())
+    playback().fit_to(timeline().scenario().cluster.shortest_election_us());
+  is_edited_ = true;
+  show_preview(false);
+  playback().pause();
+  set_notes(document.notes);
+  if (document.other) set_runs({timeline(), *document.other, document.other_is_a});
+  set_view(document.view);
+}
+
+void Workbench::edit(const std::function<void()>& change, const std::string& setting, bool continues) {
+  if (!has_cluster()) return change();
+  Document before = document();
+  change();
+  // Opening another cluster is a step too, which SessionManager records.
+  if (!has_cluster() || serial_ != before.serial) return;
+  if (has_variant() && runs_->other().branch() == timeline().branch()) runs_.reset();
+  const Document after = document();
+  if (after.runs.branch != before.runs.branch) note_change();
+  if (!after.has_same_content(before)) {
+    history_.record({std::move(before), setting, is_led()}, continues || !setting.empty());
+    is_edited_ = true;
+    note_change();
+  }
+  if (!has_variant() && view() == View::Compare) set_runs({timeline(), timeline().branch()});
+}
+
+// A lesson or an exercise keeps the user within its own cluster.
+bool Workbench::can_travel(Direction direction) const {
+  const std::vector<UndoHistory::Step>& steps = history_.steps(direction);
+  if (steps.empty() || !has_cluster()) return false;
+  return !is_led() || (steps.back().is_in_task && steps.back().document.serial == serial_);
+}
+
+void Workbench::set_notes(Notes notes) {
+  notes_ = std::move(notes);
+  note_change();
+}
+
+void Workbench::set_view(View view) {
+  show_preview(false);
+  if (view != chrome_.view && !is_about_runs(view)) playback().pause();
+  if (std::exchange(chrome_.view, view) != view) note_change();
+  if (view != View::Compare && !has_variant()) runs_.reset();
+  if (view == View::Compare && !runs_) set_runs({timeline(), timeline().branch()});
+  source_.invalidate();
+  pacer_.invalidate();
+}
+
+void Workbench::show_preview(bool shown) {
+  if (!shown && !shows_preview_) return;
+  if (!shows_preview_) own_speed_ = playback().speed();
+  shows_preview_ = shown;
+  screen_.show(shown ? preview_.source() : source_);
+  playback().pause();
+  playback().set_speed(own_speed_);
+  selection().clear();
+  selection().chosen = false;
+  if (shown) playback().fit_to(preview_.run()->scenario.cluster.shortest_election_us());
+  forget_ids();
+  note_change();
+}
+
+void Workbench::set_runs(SideBySide runs) {
+  is_copy_ = runs.other().branch() == timeline().branch();
+  runs_.emplace(std::move(runs));
+}
+
+void Workbench::begin_comparison(SideBySide runs) {
+  set_runs(std::move(runs));
+  set_view(View::Compare);
+  show(std::nullopt);
+  note_change();
+}
+
+void Workbench::end_comparison() {
+  runs_.reset();
+  if (view() == View::Compare) set_view(View::Watch);
+  note_change();
+}
+
+// Each run keeps what was selected and arranged on its stage.
+void Workbench::focus_other_run() {
+  const std::optional<std::int64_t> target_us = source_.seek_target_us();
+  runs_->swap_with(timeline());
+  source_.rebuild();
+  Selection& current = selection();
+  Selection& other = runs_->selection();
+  forget_ids();
+  current.link = {};
+  if (other.message != 0) current.select_message(other.message);
+  if (other.link != LinkId{}) current.select_link(other.link);
+  if (other.request_shown && other.request) current.select_request(*other.request);
+  Selection fresh;
+  fresh.chosen = true;
+  fresh.stage = std::exchange(current.stage, other.stage);
+  other = std::move(fresh);
+  if (target_us) seek(*target_us);
+  note_change();
+}
+
+void Workbench::follow_with_other() {
+  if (side_by_side() == nullptr) return;
+  runs_->follow(timeline(), screen_.frame(), kStepsPerFrame);
+  if (runs_->is_behind()) pacer_.invalidate();
+}
+
+// Ids of messages and requests mean others in another run.
+void Workbench::forget_ids() {
+  selection().message = 0;
+  selection().request.reset();
+  selection().request_shown = false;
+}
+
+// The activity before may be the caller, so it is deleted later.
+void Workbench::begin(std::unique_ptr<Activity> activity) {
+  if (is_led() || *activity->task().kind != 0) {
+    end_comparison();
+    set_view(View::Watch);
+    set_notes({.table = notes_.table});  // a task's question may have a cluster of its own
+  }
+  if (is_loading()) notices_.end_progress();
+  loader_.cancel();
+  activity_->end();
+  show(std::nullopt);
+  ended_.push_back(std::exchange(activity_, std::move(activity)));
+  source_.set_filter(activity_.get());
+  activity_->begin();
+}
+
+void Workbench::begin_free_play() { begin(std::make_unique<FreePlay>(*this)); }
+
+bool Workbench::is_loading() const { return loader_.is_busy() && activity_->waits_for_loader(); }
+
+bool Workbench::is_led() const { return *activity_->task().kind != 0; }
+
+bool Workbench::is_exercising() const { return std::string_view(activity_->task().kind) == "exercise"; }
+
+void Workbench::show(std::optional<Card> card) {
+  if (card) card->id = ++cards_;
+  if (card && (is_exercising() || (is_led() && chrome_.set))) card->whose = chrome_.student;
+  // Only an assignment has anything to count.
+  if (card && (!chrome_.set || !chrome_.student.empty() || selection().presenting))
+    card->is_uncounted = false;
+  selection().guide.asked = card && !card->choices.empty() && (card->verdict.empty() || card->still);
+  chrome_.card = std::move(card);
+  pacer_.invalidate();
+}
+
+bool Workbench::carry_out(const sim::Command& command) {
+  const lab::BranchId before = timeline().branch();
+  using Act = sim::Command::Kind;
+  const bool hits_leader =
+      command.node == timeline().world().leader() &&
+      (command.kind == Act::Crash || command.kind == Act::Pause || command.kind == Act::Isolate);
+  std::string refusal = activity_->refusal(command);
+  const base::Status done = refusal.empty() ? screen_.act(command) : base::Error{std::move(refusal)};
+  notices_.report(done);
+  if (!done) return false;
+  is_finished_lesson_ = false;
+  activity_->acted(command, timeline().branch() != before);
+  // Otherwise the cluster would seem dead for minutes.
+  if (hits_leader && !is_led() && lab::has_staged_timers(timeline().scenario().cluster))
+    say("This run's election timers take 10 s or more. To start an election now, choose Time out in a server's menu.",
+        false);
+  if (command.kind == Act::TearWrite) carry_out(next_put(screen_.frame(), raft::kNone));
+  return true;
+}
+
+void Workbench::revise(lab::Scenario scenario, const std::string& name) {
+  const std::int64_t time_us = source_.seek_target_us().value_or(timeline().now_us());
+  const std::optional<sim::Place> place = is_seeking() ? std::nullopt : timeline().place();
+  const std::int64_t timeout_us = scenario.cluster.shortest_election_us();
+  if (timeout_us != timeline().scenario().cluster.shortest_election_us()) {
+    playback().fit_to(timeout_us);
+    has_fitted_speed_ = true;
+  }
+  // A lesson notices by the branch that the user has left its path.
+  if (name.empty() && !is_led()) {
+    timeline().rewrite(std::move(scenario));
+  } else {
+    const std::string called = name.empty() ? name_of_revision(timeline(), scenario) : name;
+    timeline().revise(std::move(scenario), called, name.empty());
+  }
+  source_.rebuild();
+  if (runs_) runs_->change_other();  // so that its titles and the first difference are found again
+  is_finished_lesson_ = false;
+  forget_ids();
+  if (selection().member.value() > lab::most_servers(timeline().scenario())) selection().clear();
+  if (place && timeline().seek_place(time_us, place, kStepsPerFrame)) return refresh();
+  seek(time_us);
+}
+
+void Workbench::revise_other(lab::Scenario scenario) {
+  lab::Timeline& other = runs_->change_other();
+  if (is_copy_ || is_led()) {
+    const std::string name = name_of_revision(timeline(), scenario);
+    other.revise(std::move(scenario), name, !is_copy_);
+  } else {
+    other.rewrite(std::move(scenario));
+  }
+  is_copy_ = false;
+  source_.invalidate();
+}
+
+void Workbench::seek(std::int64_t time_us) {
+  if (!has_cluster()) return;
+  source_.seek_gradually(time_us);
+  screen_.frame();
+}
+
+// A job may load a cluster, which would dismiss what was said about the link meanwhile.
+void Workbench::continue_loading() {
+  if (is_loading()) notices_.end_progress();
+  const std::string said = chrome_.notice;
+  const bool is_bad = chrome_.notice_is_bad;
+  if (const base::Status done = loader_.advance(); !done) activity_->too_long(done.error().message);
+  if (chrome_.notice.empty() && !said.empty()) say(said, is_bad);
+  pacer_.invalidate();
+}
+
+void Workbench::continue_seek() {
+  const std::int64_t target_us = *source_.seek_target_us();
+  source_.seek_gradually(target_us);
+  if (is_seeking()) {
+    return notices_.show_progress(kept("Seeking to " + text::seconds(target_us, 1) + " s, now at " +
+                                       text::seconds(timeline().now_us(), 1) +
+                                       " s. Any action cancels it."));
+  }
+  notices_.end_progress();
+  compare_with_recording();
+}
+
+// Another version of the program may play the recording differently. The user has to know.
+void Workbench::compare_with_recording() {
+  const lab::Timeline& played = timeline();
+  const auto& recording = played.scenario().recording;
+  if (!recording || played.now_us() != recording->at_us || played.branch() != 0) return;
+  if (played.digest() == recording->digest) return;
+  const std::string how = lab::how_it_diverges(played.scenario());
+  const std::string differs = "The replay differs from the recording: " +
+                              (how.empty() ? "its events have a different digest" : how);
+  say(differs + ". " + lab::explain_difference(recording->release), true);
+}
+
+void Workbench::refresh() {
+  screen_.frame();
+  pacer_.invalidate();
+}
+
+void Workbench::follow_controls() {
+  Guidance& guide = selection().guide;
+  chrome_.can_hide_controls = guide.mode == Guidance::Mode::FreePlay && !is_led() &&
+                              view() == View::Watch && !shows_preview_ && !chrome_.shows_exercise() &&
+                              !chrome_.shows_game();
+  guide.has_few_controls = chrome_.can_hide_controls && !selection().all_controls;
+  guide.suggests_write = guide.request_resumes = false;
+  if (!chrome_.can_hide_controls || chrome_.settings.kind != SettingsAccess::Kind::All) return;
+  const auto& names = changed_settings_.follow(timeline(), built_in_, screen_.frame().cluster_now);
+  if (guide.has_few_controls) chrome_.settings.names = names;
+}
+
+void Workbench::advance(double real_s, bool has_dialog) {
+  constexpr double kSlowedForPointer = 0.25;
+  ended_.clear();
+  if (!has_cluster()) return;
+  if (loader_.is_busy() && !(has_dialog && is_loading())) continue_loading();
+  if (is_about_runs(view()) && !is_loading()) activity_->begin_picture(real_s);
+  if (is_loading()) {
+    has_dialog ? notices_.end_progress() : notices_.show_progress(text::kPreparingRun);
+  } else if (is_seeking()) {
+    continue_seek();
+  } else if (shows_preview_) {
+    preview_.advance(playback(), real_s);
+  } else if (const std::int64_t forward_us =
+                 playback().advance(real_s * (selection().stage.is_aiming ? kSlowedForPointer : 1),
+                                    &timeline(), 0, source_.director());
+             forward_us > 0 && !greets_) {
+    // The cards of named moments describe a single run.
+    if (view() != View::Watch && !is_led()) {
+      timeline().run_until(timeline().now_us() + forward_us, kStepsPerFrame);
+    } else {
+      activity_->play(timeline().now_us() + forward_us);
+    }
+  }
+  if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card &&
+      view() == View::Watch && (chrome_.breakpoints & kStopAtMoment) != 0)
+    activity_->greet(kept(summary_of(screen_.frame())));
+  if (is_about_runs(view()) && !is_loading()) activity_->follow();
+  // The experiment of a task has a cluster of its own, which may be changed.
+  chrome_.settings =
+      view() == View::Measure ? SettingsAccess{SettingsAccess::Kind::All} : activity_->settings();
+  follow_controls();
+  follow_with_other();
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,185 @@
+#pragma once
+// Workbench: the open document (document.h) with its simulations, and the activity (activity.h) that decides how the
+// user works with it. There is always exactly one activity, even while no cluster is open.
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "viz/app/activities/navigator.h"
+#include "viz/app/document/changed_settings.h"
+#include "viz/app/document/run_loader.h"
+#include "viz/app/document/undo_history.h"
+#include "viz/app/notices.h"
+#include "viz/app/pacer.h"
+#include "viz/screen/cluster_screen.h"
+#include "viz/screen/run_preview.h"
+#include "viz/screen/side_by_side.h"
+#include "viz/screen/timeline_source.h"
+
+namespace raftarium::viz {
+
+class Activity;
+
+class Workbench {
+ public:
+  // A cluster with its name, for put() and take().
+  struct Cluster {
+    lab::Timeline timeline;
+    std::string name;
+    bool built_in = false;  // a link needs only the scenario's name
+  };
+
+  // `cleared` is called whenever the cluster is closed or another one is loaded.
+  // REQUIRES: both references outlive this.
+  Workbench(Chrome& chrome, Pacer& pacer, std::function<void()> cleared);
+  ~Workbench();
+
+  const Chrome& chrome() const { return chrome_; }
+  TimelineSource& source() { return source_; }
+  const TimelineSource& source() const { return source_; }
+  ClusterScreen& screen() { return screen_; }
+  const ClusterScreen& screen() const { return screen_; }
+  Playback& playback() { return screen_.playback(); }
+  Selection& selection() { return screen_.selection(); }
+  Sight& sight() { return screen_.sight(); }
+  Notices& notices() { return notices_; }
+  // The letter of the current run if there are two different ones, and otherwise 0.
+  char compared_run() const { return !has_variant() ? '\0' : runs_->other_is_a() ? 'B' : 'A'; }
+  void say(const std::string& notice, bool bad) { notices_.say(notice, bad); }
+  // Shows the first warning about the settings, if there is one.
+  void tell_warnings(const lab::Scenario& scenario);
+  void wake() { pacer_.wake(); }
+  // Both take effect with the next picture.
+  void steer(Steering steering) { screen_.commands().steer(std::move(steering)); }
+  void open_popup(const char* name) {
+    selection().wanted_popup = name;
+    pacer_.wake();
+  }
+
+  // The cluster.
+  bool has_cluster() const { return source_.is_open(); }
+  lab::Timeline& timeline() { return source_.timeline(); }  // REQUIRES: has_cluster().
+  bool is_built_in() const { return built_in_; }
+  // Starts a scenario within the same activity, and resets the selection.
+  void load(const std::string& name, lab::Scenario scenario, bool built_in = false);
+  void load(const std::string& name, lab::Timeline begun, bool built_in = false);
+  // Exchanges the cluster for one that has a past. The selection stays.
+  void put(Cluster cluster);
+  std::optional<Cluster> take();
+  void clear();
+  // The cluster of a finished lesson is not worth storing until the user acts on it.
+  bool is_finished_lesson() const { return is_finished_lesson_; }
+  void set_finished_lesson(bool finished) { is_finished_lesson_ = finished; }
+
+  // The document. REQUIRES for the first one: has_cluster().
+  Document document() const;
+  // Makes it the open one.
+  void revert(const Document& document);
+  // Calls `change`, and makes what that did to the document a step of the undo history. Consecutive changes of one
+  // `setting` are one step.
+  void edit(const std::function<void()>& change, const std::string& setting = {}, bool continues = false);
+  UndoHistory& history() { return history_; }
+  bool can_travel(Direction direction) const;
+  std::uint64_t serial() const { return serial_; }  // of Document
+  bool is_edited() const { return is_edited_; }     // since it was opened
+  // Grows whenever the document or its view changes.
+  std::uint64_t revision() const { return revision_; }
+  void note_change() { ++revision_; }
+  const Notes& notes() const { return notes_; }
+  void set_notes(Notes notes);
+
+  View view() const { return chrome_.view; }
+  // Compare shows a copy of the cluster if there is no second run.
+  void set_view(View view);
+  // A run beside the chart or the table. While it is shown, the screen plays it instead of the document.
+  RunPreview& preview() { return preview_; }
+  bool shows_preview() const { return shows_preview_; }
+  void show_preview(bool shown);
+
+  // The second run, in any view, or null. It ends with the cluster, and with a lesson.
+  SideBySide* runs() { return runs_ ? &*runs_ : nullptr; }
+  const SideBySide* runs() const { return runs_ ? &*runs_ : nullptr; }
+  // The same, but null outside of Compare.
+  SideBySide* side_by_side() { return view() == View::Compare ? runs() : nullptr; }
+  bool has_variant() const { return runs_ && !is_copy_; }  // B is a branch of its own
+  void set_runs(SideBySide runs);
+  void begin_comparison(SideBySide runs);
+  void end_comparison();
+  void focus_other_run();  // REQUIRES: has_variant().
+
+  // The activity.
+  Activity& activity() const { return *activity_; }
+  void begin(std::unique_ptr<Activity> activity);
+  void begin_free_play();
+  // Whether a lesson or an exercise decides when time runs.
+  bool is_led() const;
+  bool is_exercising() const;
+  Navigator& navigator() const { return *navigator_; }  // REQUIRES: it has been set.
+  void set_navigator(Navigator& navigator) { navigator_ = &navigator; }
+  // Its jobs end with the activity.
+  RunLoader& loader() { return loader_; }
+  bool is_loading() const;  // and the activity waits for that
+  // Shows a card with a new id; nullopt removes the present one.
+  void show(std::optional<Card> card);
+
+  // Returns false if the command was refused. The user was told why. REQUIRES: has_cluster().
+  bool carry_out(const sim::Command& command);
+  // Plays a changed scenario up to the present moment: on a new branch if `name` is not empty, otherwise in place of
+  // the current one.
+  void revise(lab::Scenario scenario, const std::string& name = {});
+  // The same for the other run. A copy becomes a branch of its own. REQUIRES: runs().
+  void revise_other(lab::Scenario scenario);
+  // Goes to this moment. If it is far away, each picture goes a part of the way, until the user acts.
+  void seek(std::int64_t time_us);
+  bool is_seeking() const { return source_.seek_target_us().has_value(); }
+  // Pauses when the moment is reached, with a card that says what the cluster is like.
+  void greet() { greets_ = true; }
+  // Brings the frame up to date, and asks for a picture.
+  void refresh();
+  // Lets time pass for one picture, and lets the activity react. Loading waits while `has_dialog`, because it
+  // would reset what the user has entered there.
+  void advance(double real_s, bool has_dialog);
+
+ private:
+  void continue_loading();
+  void continue_seek();
+  void follow_controls();
+  void follow_with_other();
+  void forget_ids();
+  void compare_with_recording();
+
+  Chrome& chrome_;
+  Pacer& pacer_;
+  std::function<void()> cleared_;
+  TimelineSource source_;
+  ClusterScreen screen_{source_, chrome_};
+  Notices notices_{chrome_, screen_.selection(), pacer_};
+  Navigator* navigator_ = nullptr;
+  std::unique_ptr<Activity> activity_;            // never null
+  std::vector<std::unique_ptr<Activity>> ended_;  // since the last picture; their functions may still run
+  RunLoader loader_;
+  std::optional<SideBySide> runs_;
+  bool is_copy_ = false;  // B is A's own branch
+  Notes notes_;
+  ChangedSettings changed_settings_;
+  UndoHistory history_;
+  std::uint64_t serial_ = 0;
+  std::uint64_t serials_ = 0;  // the highest so far
+  std::uint64_t revision_ = 0;
+  bool is_edited_ = false;
+  RunPreview preview_;
+  bool shows_preview_ = false;
+  int own_speed_ = kAutoSpeed;  // while the preview is shown
+  std::uint64_t cards_ = 0;
+  bool has_fitted_speed_ = false;  // to a changed election timeout
+  bool built_in_ = false;
+  bool greets_ = false;
+  bool is_finished_lesson_ = false;
+};
+
+}  // namespace raftarium::viz

@@ -1,0 +1,36 @@
+#pragma once
+// SubmissionDesk: asks for the student's id, and hands in their work as a file or a link.
+
+#include <string>
+
+#include "viz/app/document/workbench.h"
+#include "viz/app/host.h"
+#include "viz/app/student/student_work.h"
+
+namespace raftarium::viz {
+
+class SubmissionDesk {
+ public:
+  // REQUIRES: all three outlive this.
+  SubmissionDesk(const Host& host, Workbench& bench, StudentWork& work)
+      : host_(host), bench_(bench), work_(work) {}
+
+  // Opens the form. `exercise` is opened once the id has been entered; it may be empty.
+  void ask_for_id(const std::string& exercise);
+  // An exercise of a teacher's set cannot be handed in without an id. Returns true if the form was opened for that
+  // reason. `anonymous`: the user has declined to enter one.
+  bool asks_for_id_first(const std::string& exercise, bool anonymous);
+  void set_student(const std::string& id);
+  void switch_student();
+
+  void hand_in(bool as_link);
+  // Opens the form if there is something to hand in, and otherwise saves the session as a file.
+  void save_work();
+
+ private:
+  const Host& host_;
+  Workbench& bench_;
+  StudentWork& work_;
+};
+
+}  // namespace raftarium::viz
