@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "sim/fields.h"
-#include "sim/frozen_texts.h"
 #include "sim/kept_settings.h"
+#include "sim/old_versions/frozen_texts.h"
 #include "sim/world.h"
 
 namespace raftarium::sim {

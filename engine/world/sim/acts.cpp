@@ -6,8 +6,8 @@
 
 #include "base/text.h"
 #include "sim/event_digest.h"
-#include "sim/frozen_texts.h"
 #include "sim/kept_settings.h"
+#include "sim/old_versions/frozen_texts.h"
 #include "sim/torn_write.h"
 #include "sim/world.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 #include "sim/world.h"
 
 namespace raftarium::sim {

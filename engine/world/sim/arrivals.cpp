@@ -3,7 +3,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 #include "sim/world.h"
 #include "storage/snapshot_file.h"
 

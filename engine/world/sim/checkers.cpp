@@ -6,7 +6,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 
 namespace raftarium::sim {
 

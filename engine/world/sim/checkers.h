@@ -18,11 +18,11 @@
 #include "base/persistent_vector.h"
 #include "member/member.h"
 #include "sim/command.h"
-#include "sim/known_bugs.h"
+#include "sim/old_versions/known_bugs.h"
+#include "sim/old_versions/wording.h"
 #include "sim/requests.h"
 #include "sim/safety_rules.h"
 #include "sim/violations.h"
-#include "sim/wording.h"
 
 namespace raftarium::sim {
 

@@ -7,7 +7,7 @@
 #include "base/check.h"
 #include "base/text.h"
 #include "sim/checkers.h"
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 #include "sim/quorum.h"
 
 namespace raftarium::sim {

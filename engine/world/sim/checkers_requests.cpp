@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "sim/checkers.h"
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 
 namespace raftarium::sim {
 

@@ -9,7 +9,7 @@
 #include "raft/inspection.h"
 #include "sim/attempts.h"
 #include "sim/event_digest.h"
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 
 namespace raftarium::sim {
 

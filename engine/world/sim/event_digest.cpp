@@ -3,7 +3,7 @@
 #include <string>
 
 #include "sim/fields.h"
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 
 namespace raftarium::sim {
 

@@ -6,9 +6,9 @@
 
 #include "base/check.h"
 #include "kv/command.h"
-#include "sim/frozen_texts.h"
 #include "sim/network.h"
 #include "sim/new_settings.h"
+#include "sim/old_versions/frozen_texts.h"
 #include "sim/placeholders.h"
 
 namespace raftarium::sim {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "sim/command.h"
-#include "sim/wording.h"
+#include "sim/old_versions/wording.h"
 #include "sim/world_config.h"
 
 namespace raftarium::sim {

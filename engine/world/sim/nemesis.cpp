@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/hash.h"
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 #include "sim/world.h"
 
 namespace raftarium::sim {

@@ -14,9 +14,9 @@
 #include "sim/checkers.h"
 #include "sim/event.h"
 #include "sim/faults.h"
+#include "sim/old_versions/wording.h"
 #include "sim/replica.h"
 #include "sim/streams.h"
-#include "sim/wording.h"
 #include "sim/world_config.h"
 
 namespace raftarium::sim {

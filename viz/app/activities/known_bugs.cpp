@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "lab/timeline/replay_settings.h"
-#include "sim/known_bugs.h"
+#include "sim/old_versions/known_bugs.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {

@@ -1,6 +1,6 @@
 #pragma once
 // Known bugs: a scenario of an earlier version plays that version's engine, including bugs that are fixed now
-// (sim/known_bugs.h). The user must not take them for Raft's behaviour.
+// (sim/old_versions/known_bugs.h). The user must not take them for Raft's behaviour.
 
 #include "base/result.h"
 #include "viz/app/document/workbench.h"

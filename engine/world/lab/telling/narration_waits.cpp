@@ -9,8 +9,8 @@
 #include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 #include "lab/telling/rules.h"
+#include "sim/old_versions/wording.h"
 #include "sim/quorum.h"
-#include "sim/wording.h"
 
 namespace raftarium::lab {
 

@@ -12,7 +12,7 @@
 #include "lab/timeline/action_tracker.h"
 #include "lab/timeline/causes.h"
 #include "lab/timeline/moments.h"
-#include "sim/known_bugs.h"
+#include "sim/old_versions/known_bugs.h"
 
 namespace raftarium::lab {
 

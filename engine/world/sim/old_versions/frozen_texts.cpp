@@ -1,4 +1,4 @@
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 
 #include <array>
 #include <utility>

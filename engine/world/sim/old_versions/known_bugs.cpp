@@ -1,4 +1,4 @@
-#include "sim/known_bugs.h"
+#include "sim/old_versions/known_bugs.h"
 
 #include <array>
 #include <cstddef>

@@ -1,7 +1,7 @@
-#include "sim/wording.h"
+#include "sim/old_versions/wording.h"
 
 #include "base/check.h"
-#include "sim/frozen_texts.h"
+#include "sim/old_versions/frozen_texts.h"
 #include "sim/placeholders.h"
 #include "sim/requests.h"
 #include "sim/world_config.h"
