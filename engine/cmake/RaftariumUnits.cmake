@@ -18,7 +18,7 @@ set(RAFTARIUM_UNIT_SOURCES ${_unit_sources} CACHE STRING
 # tests (RAFTARIUM_ONCE_FLAGS). Each pattern matches the start of a path.
 set(_raftarium_cold
   engine/world/lab/exports/
-  "engine/world/lab/scenario/(chapter|lesson|link|predicate_|scenario_|settings)"
+  "engine/world/lab/scenario/(link|predicate_|scenario_|settings)"
   engine/world/lab/telling/glossary
   engine/world/lab/timeline/kept_session
   engine/world/classroom/

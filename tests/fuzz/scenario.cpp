@@ -4,11 +4,11 @@
 
 #include "base/check.h"
 #include "base/encoding.h"
+#include "classroom/answers/chapter.h"
 #include "classroom/catalog/own_tasks.h"
 #include "fuzz/targets.h"
 #include "json/json_text.h"
 #include "lab/scenario/action.h"
-#include "lab/scenario/chapter.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/scenario.h"
 

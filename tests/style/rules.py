@@ -71,6 +71,13 @@ WINGS = {
     "viz": ("drawing", "frame", "actions", "stage", "panels", "screen", "experiment", "log_editor", "app", "figure",
             "video", "incident", "watch", "desktop"),
 }
+# Folders that are divided by feature. Features may include each other. Only the listed files stand beside them.
+FEATURES = {
+    "engine/world/classroom": (("answers", "open_board", "lessons", "exercises", "game", "quiz", "submissions",
+                                "catalog"), ()),
+    "viz/app": (("document", "activities", "editors", "student"),
+                ("app", "appearance", "dispatcher", "host", "laboratory_panels", "notices", "pacer")),
+}
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.
 EMBEDDING = {"check", "hunt", "measure", "lab", "classroom", "gradebook", "logs", "cli", "viz", "desktop", "web",
              "fonts", "search"}
@@ -107,7 +114,7 @@ LIBRARIES = {
     "sanitizer/": ("viz/drawing/words.cpp",),
     "pcg_random.hpp": ("engine/core/base/",),
     "zlib.h": ("engine/tools/archive/", "engine/world/lab/", "tests/unit/"),
-    "md4c.h": ("engine/world/lab/", "engine/tools/cli/autograder/"),  # the autograder replaces it
+    "md4c.h": ("engine/world/classroom/lessons/", "engine/tools/cli/autograder/"),  # the autograder replaces it
     "runtime/api.h": ("engine/world/search/",),  # Snowball
     "stem_english.h": ("engine/world/search/",),
     "sys/single_threaded.h": ("engine/core/base/",),
@@ -217,6 +224,16 @@ def arrows_of_wings(tree):
                 if is_own and wings.index(target) > wings.index(wing):
                     found.append(Finding(path, include.line, f"{wing} must not include {target}, which comes after it"))
     return found
+
+
+@rule("each source of a module with features is in the folder of one")
+def folders_of_features(tree):
+    return [
+        Finding(path, 0, f"expected it in a folder of {module}: {', '.join(features)}")
+        for module, (features, beside) in FEATURES.items()
+        for path in tree.paths(module, endings=CPP)
+        if re.split(r"[/.]", path[len(module) + 1:])[0] not in (features if "/" in path[len(module) + 1:] else beside)
+    ]
 
 
 def modules_said(tree, path):

@@ -73,6 +73,13 @@ def test_include_from_a_later_wing():
     expect(rule, {"engine/world/lab/a.h": "#pragma once\n"}, "expected it in a wing")
 
 
+def test_folders_of_features():
+    rule = rules.folders_of_features
+    expect(rule, {"viz/app/app.cpp": "", "viz/app/student/a.cpp": "", "engine/world/classroom/game/a.h": ""})
+    expect(rule, {"viz/app/undo.h": "", "viz/app/other/app.h": ""}, "other/app.h: expected it in a folder",
+           "undo.h: expected it in a folder")
+
+
 def test_includes_are_found_in_every_notation_but_not_in_comments_and_strings():
     text = """// #include "a/a.h"
 /* #include "b/b.h"

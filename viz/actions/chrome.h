@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 #include "lab/telling/rule_verdict.h"
 #include "lab/timeline/timeline.h"
 #include "viz/actions/breakpoints.h"

@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "base/encoding.h"
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/rulebook.h"
 #include "sim/command.h"

@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
+#include "classroom/answers/stage_details.h"
+#include "classroom/open_board/moves.h"
 #include "classroom/open_board/outlook.h"
 #include "classroom/submissions/task_set.h"
-#include "lab/scenario/moves.h"
-#include "lab/scenario/stage_details.h"
 #include "raft/decision.h"
 #include "raft/types.h"
 #include "viz/actions/script_forms.h"

@@ -1,7 +1,7 @@
 #pragma once
 // How the stage shows a round of Invent Raft: without what the reader has not invented yet.
 
-#include "lab/scenario/stage_details.h"
+#include "classroom/answers/stage_details.h"
 #include "viz/frame/frame.h"
 
 namespace raftarium::viz {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "lab/scenario/chapter.h"
+#include "classroom/answers/chapter.h"
 #include "viz/actions/selection.h"
 #include "viz/frame/frame.h"
 

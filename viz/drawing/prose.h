@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 #include "lab/telling/glossary.h"
 #include "viz/drawing/ui.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // What figures and videos share: the logs below the stage, and the picture of an answer.
 
-#include "lab/scenario/chapter.h"
+#include "classroom/answers/chapter.h"
 #include "viz/frame/frame.h"
 #include "viz/stage/stage.h"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 #include "lab/scenario/settings.h"
 #include "tables/history.h"
 

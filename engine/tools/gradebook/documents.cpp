@@ -8,13 +8,13 @@
 
 #include "base/encoding.h"
 #include "classroom/exercises/exercise.h"
+#include "classroom/lessons/lesson.h"
 #include "classroom/submissions/submission.h"
 #include "formats/html.h"
 #include "formats/mail.h"
 #include "formats/quoted_printable.h"
 #include "gradebook/csv.h"
 #include "json/json_reader.h"
-#include "lab/scenario/lesson.h"
 #include "lab/scenario/link.h"
 
 namespace raftarium::gradebook {

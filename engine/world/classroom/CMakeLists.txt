@@ -22,30 +22,31 @@ raftarium_module(
   NAME classroom
   SOURCES
     answers/answer_check.cpp answers/answer_moves.cpp answers/answer_position.cpp answers/answer_run.cpp
-    answers/answers.cpp answers/played_answer.cpp
+    answers/answers.cpp answers/chapter.cpp answers/played_answer.cpp
     catalog/content.cpp catalog/content_runs.cpp catalog/course.cpp catalog/former.cpp catalog/library.cpp
     catalog/own_tasks.cpp catalog/reading.cpp
     exercises/exercise_own.cpp exercises/exercise_read.cpp exercises/fairness.cpp exercises/generated_case.cpp
     exercises/judge.cpp exercises/repair.cpp exercises/retries.cpp
     game/director.cpp game/game.cpp game/level.cpp game/level_episodes.cpp game/mistakes.cpp game/safeguards.cpp
     game/shortcuts.cpp game/turn.cpp game/turn_prompts.cpp game/turn_rules.cpp
-    lessons/lesson_check.cpp
-    open_board/board.cpp open_board/outlook.cpp open_board/puzzle.cpp open_board/puzzle_check.cpp
+    lessons/goal_fields.cpp lessons/lesson.cpp lessons/lesson_check.cpp lessons/lesson_fields.cpp
+    lessons/lesson_source.cpp lessons/lesson_text.cpp
+    open_board/board.cpp open_board/moves.cpp open_board/outlook.cpp open_board/puzzle.cpp open_board/puzzle_check.cpp
     open_board/puzzle_words.cpp
     quiz/questions.cpp quiz/questions_clients.cpp quiz/questions_elections.cpp quiz/questions_logs.cpp quiz/trial.cpp
     submissions/assigned_rounds.cpp submissions/submission.cpp submissions/task_set.cpp
   HEADERS
     answers/answer_check.h answers/answer_moves.h answers/answer_position.h answers/answer_run.h answers/answers.h
-    answers/handbook.h answers/played_answer.h
+    answers/chapter.h answers/handbook.h answers/played_answer.h answers/stage_details.h
     catalog/content.h catalog/content_runs.h catalog/course.h catalog/event_budget.h catalog/former.h catalog/library.h
     catalog/own_tasks.h catalog/reading.h
     exercises/exercise.h exercises/fairness.h exercises/generated_case.h exercises/repair.h
     game/game.h game/level.h game/mistakes.h game/shortcuts.h game/turn.h
-    lessons/lesson_check.h
-    open_board/board.h open_board/outlook.h open_board/puzzle.h open_board/puzzle_words.h
+    lessons/goals.h lessons/lesson.h lessons/lesson_check.h lessons/lesson_fields.h
+    open_board/board.h open_board/moves.h open_board/outlook.h open_board/puzzle.h open_board/puzzle_words.h
     quiz/questions.h quiz/trial.h
     submissions/assigned_rounds.h submissions/submission.h submissions/task_set.h
   DEPENDS tables lab sim member raft kv base exercises former_exercises former_lessons former_scenarios scenarios
-    chapters lessons
+    chapters lessons json md4c
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
 target_compile_options(raftarium_classroom PRIVATE ${RAFTARIUM_SMALL_FLAGS})

@@ -11,9 +11,6 @@ raftarium_embed(NAME counterexamples FILES ${counterexamples})
 raftarium_module(
   NAME lab
   SOURCES
-    scenario/lesson.cpp scenario/lesson_source.cpp scenario/lesson_text.cpp scenario/lesson_fields.cpp
-    scenario/goal_fields.cpp
-    scenario/chapter.cpp scenario/moves.cpp
     scenario/link.cpp scenario/predicate.cpp scenario/predicate_bounds.cpp
     scenario/predicate_parser.cpp scenario/predicate_sense.cpp scenario/scenario_cluster.cpp
     scenario/scenario_command.cpp scenario/scenario_read.cpp scenario/scenario_words.cpp
@@ -40,9 +37,9 @@ raftarium_module(
     scenario/formula.cpp scenario/changeable_rules.cpp scenario/changeable_rules_table.cpp scenario/rule_equivalence.cpp
     telling/rule_verdict.cpp scenario/scripted_cluster.cpp code/source_index.cpp code/code_page.cpp
   HEADERS
-    scenario/lesson_fields.h scenario/servers.h
-    scenario/chapter.h scenario/goals.h scenario/moves.h scenario/stage_details.h telling/vote_grounds.h
-    scenario/lesson.h scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h scenario/validation.h
+    scenario/scenario_parts.h scenario/servers.h
+    telling/vote_grounds.h
+    scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h scenario/validation.h
     scenario/scenario_json.h scenario/settings.h timeline/action_marks.h
     scenario/action.h scenario/regions.h scenario/rollout.h scenario/sites.h scenario/trigger.h
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
@@ -59,7 +56,7 @@ raftarium_module(
     scenario/link_parts.h timeline/document_link.h
     exports/export.h exports/export_svg.h exports/export_text.h scenario/release.h timeline/resumable.h
     code/source_index.h code/code_page.h
-  DEPENDS json sim member raft kv base glossary code counterexamples md4c zlib
+  DEPENDS json sim member raft kv base glossary code counterexamples zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
 target_compile_definitions(raftarium_lab PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 target_compile_options(raftarium_lab PRIVATE ${RAFTARIUM_SMALL_FLAGS} PUBLIC ${RAFTARIUM_COROUTINE_FLAGS})

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "base/check.h"
+#include "classroom/answers/chapter.h"
 #include "classroom/catalog/library.h"
 #include "embedded/exercises.h"
 #include "embedded/lessons.h"
 #include "embedded/scenarios.h"
 #include "json/json_view.h"
-#include "lab/scenario/chapter.h"
 #include "measure/experiment.h"
 #include "search/lists.h"
 

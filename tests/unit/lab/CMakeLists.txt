@@ -9,7 +9,7 @@ raftarium_test(
     comparison_test.cpp revision_test.cpp settings_test.cpp
     rollout_test.cpp sites_test.cpp action_order_test.cpp action_words_test.cpp present_cluster_test.cpp
     reference_tables_test.cpp place_test.cpp
-  DEPENDS lab hunt counterexamples)
+  DEPENDS lab hunt classroom counterexamples)
 
 # The story of the library's scenarios and of many random runs, held to the facts.
 raftarium_test(

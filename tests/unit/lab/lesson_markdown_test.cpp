@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 #include "support/test.h"
 
 namespace raftarium::lab {

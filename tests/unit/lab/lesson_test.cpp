@@ -1,6 +1,6 @@
 // Lessons: Markdown with blocks that control the cluster.
 
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 
 #include <string>
 

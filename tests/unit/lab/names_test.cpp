@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "base/text.h"
+#include "classroom/lessons/lesson.h"
 #include "lab/exports/export.h"
 #include "lab/scenario/action.h"
-#include "lab/scenario/lesson.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/scenario.h"
 #include "lab/telling/narration_fold.h"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 #include "lab/timeline/timeline.h"
 #include "screen.h"
 

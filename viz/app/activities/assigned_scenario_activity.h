@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 #include "viz/app/activities/free_play.h"
 #include "viz/app/student/student_work.h"
 

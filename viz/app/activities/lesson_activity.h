@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "classroom/catalog/former.h"
+#include "classroom/lessons/lesson.h"
 #include "classroom/lessons/lesson_check.h"
-#include "lab/scenario/lesson.h"
 #include "viz/app/activities/step_player.h"
 #include "viz/app/student/student_work.h"
 

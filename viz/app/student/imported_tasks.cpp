@@ -5,8 +5,8 @@
 
 #include "base/check.h"
 #include "base/writing_systems.h"
-#include "lab/scenario/chapter.h"
-#include "lab/scenario/lesson.h"
+#include "classroom/answers/chapter.h"
+#include "classroom/lessons/lesson.h"
 #include "viz/drawing/sentences.h"
 
 namespace raftarium::viz {

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "lab/scenario/stage_details.h"
+#include "classroom/answers/stage_details.h"
 #include "lab/timeline/difference.h"
 #include "raft/decision.h"
 #include "viz/frame/marks/tally.h"

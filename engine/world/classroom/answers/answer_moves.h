@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "lab/scenario/chapter.h"
+#include "classroom/answers/chapter.h"
 
 namespace raftarium::classroom {
 

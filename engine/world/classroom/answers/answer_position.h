@@ -10,7 +10,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "lab/scenario/chapter.h"
+#include "classroom/answers/chapter.h"
 #include "lab/scenario/link_parts.h"
 
 namespace raftarium::classroom {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "base/result.h"
+#include "classroom/answers/chapter.h"
 #include "classroom/catalog/event_budget.h"
-#include "lab/scenario/chapter.h"
 #include "lab/timeline/resumable.h"
 #include "lab/timeline/timeline.h"
 

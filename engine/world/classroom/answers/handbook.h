@@ -2,7 +2,7 @@
 // The handbook: the chapters that are for looking up a symptom. They follow the course's chapters in chapters(), but
 // have no number, and nothing in the course leads on to them.
 
-#include "lab/scenario/chapter.h"
+#include "classroom/answers/chapter.h"
 
 namespace raftarium::classroom {
 

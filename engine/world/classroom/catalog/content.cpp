@@ -7,10 +7,10 @@
 
 #include "base/strings.h"
 #include "base/text.h"
+#include "classroom/answers/chapter.h"
 #include "classroom/catalog/own_tasks.h"
 #include "json/given_file.h"
 #include "json/json_reader.h"
-#include "lab/scenario/chapter.h"
 #include "lab/scenario/link_parts.h"
 #include "lab/timeline/document_link.h"
 #include "tables/reading.h"

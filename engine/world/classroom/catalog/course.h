@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "classroom/answers/chapter.h"
 #include "classroom/submissions/task_set.h"
-#include "lab/scenario/chapter.h"
 
 namespace raftarium::classroom {
 

@@ -12,7 +12,7 @@
 
 #include "base/result.h"
 #include "classroom/exercises/exercise.h"
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 #include "lab/scenario/scenario.h"
 
 namespace raftarium::classroom {

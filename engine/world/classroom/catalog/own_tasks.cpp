@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "base/text.h"
+#include "classroom/answers/chapter.h"
 #include "classroom/catalog/content_runs.h"
 #include "classroom/catalog/library.h"
 #include "classroom/exercises/exercise.h"
+#include "classroom/lessons/lesson.h"
 #include "json/field_reader.h"
-#include "lab/scenario/chapter.h"
-#include "lab/scenario/lesson.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/release.h"
 #include "lab/timeline/timeline.h"

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 
 namespace raftarium::classroom {
 

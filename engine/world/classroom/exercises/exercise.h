@@ -19,7 +19,7 @@
 
 #include "base/result.h"
 #include "classroom/game/turn.h"
-#include "lab/scenario/goals.h"
+#include "classroom/lessons/goals.h"
 #include "lab/scenario/scenario.h"
 #include "lab/timeline/resumable.h"
 #include "lab/timeline/run.h"

@@ -9,11 +9,11 @@
 #include "classroom/exercises/exercise.h"
 #include "classroom/exercises/generated_case.h"
 #include "classroom/game/level.h"
+#include "classroom/lessons/lesson_fields.h"
 #include "embedded/exercises.h"
 #include "embedded/former_exercises.h"
 #include "json/field_reader.h"
 #include "lab/scenario/changeable_rules.h"
-#include "lab/scenario/lesson_fields.h"
 #include "lab/scenario/nested.h"
 #include "lab/scenario/rollout.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "classroom/catalog/event_budget.h"
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 #include "lab/timeline/resumable.h"
 #include "lab/timeline/timeline.h"
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "classroom/answers/chapter.h"
 #include "classroom/catalog/event_budget.h"
 #include "classroom/open_board/puzzle_words.h"
-#include "lab/scenario/chapter.h"
 #include "lab/timeline/resumable.h"
 #include "lab/timeline/run.h"
 

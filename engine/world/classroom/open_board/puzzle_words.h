@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "lab/scenario/chapter.h"
+#include "classroom/answers/chapter.h"
 #include "lab/timeline/run.h"
 
 namespace raftarium::classroom {

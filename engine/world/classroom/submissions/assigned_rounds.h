@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "lab/scenario/chapter.h"
+#include "classroom/answers/chapter.h"
 
 namespace raftarium::classroom {
 

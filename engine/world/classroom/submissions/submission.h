@@ -11,8 +11,8 @@
 
 #include "base/result.h"
 #include "classroom/exercises/exercise.h"
+#include "classroom/open_board/moves.h"
 #include "classroom/submissions/task_set.h"
-#include "lab/scenario/moves.h"
 
 namespace raftarium::classroom {
 

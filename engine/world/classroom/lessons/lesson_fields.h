@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "classroom/lessons/goals.h"
 #include "json/field_reader.h"
-#include "lab/scenario/goals.h"
 #include "lab/scenario/predicate.h"
 #include "lab/scenario/servers.h"
 

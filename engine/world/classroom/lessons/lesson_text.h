@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 
 namespace raftarium::lab {
 

@@ -1,4 +1,4 @@
-#include "lab/scenario/moves.h"
+#include "classroom/open_board/moves.h"
 
 #include <algorithm>
 

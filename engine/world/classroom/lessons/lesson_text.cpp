@@ -1,4 +1,4 @@
-#include "lab/scenario/lesson_text.h"
+#include "classroom/lessons/lesson_text.h"
 
 #include <md4c.h>
 
@@ -12,8 +12,8 @@
 #include "base/strings.h"
 #include "base/text.h"
 #include "base/writing_systems.h"
+#include "classroom/lessons/lesson_source.h"
 #include "json/given_text.h"
-#include "lab/scenario/lesson_source.h"
 
 namespace raftarium::lab {
 namespace {

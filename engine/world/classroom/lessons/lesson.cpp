@@ -1,12 +1,12 @@
-#include "lab/scenario/lesson.h"
+#include "classroom/lessons/lesson.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/strings.h"
 #include "base/text.h"
-#include "lab/scenario/lesson_fields.h"
-#include "lab/scenario/lesson_text.h"
+#include "classroom/lessons/lesson_fields.h"
+#include "classroom/lessons/lesson_text.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/scenario_parts.h"
 #include "lab/scenario/settings.h"

@@ -1,4 +1,4 @@
-#include "lab/scenario/lesson_source.h"
+#include "classroom/lessons/lesson_source.h"
 
 #include <md4c.h>
 

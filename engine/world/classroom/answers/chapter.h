@@ -26,12 +26,12 @@
 #include <vector>
 
 #include "base/result.h"
-#include "lab/scenario/goals.h"
-#include "lab/scenario/lesson.h"
-#include "lab/scenario/moves.h"
+#include "classroom/answers/stage_details.h"
+#include "classroom/lessons/goals.h"
+#include "classroom/lessons/lesson.h"
+#include "classroom/open_board/moves.h"
 #include "lab/scenario/scenario.h"
 #include "lab/scenario/sheet_rules.h"
-#include "lab/scenario/stage_details.h"
 
 namespace raftarium::lab {
 

@@ -1,7 +1,7 @@
 // Reads what goals.h describes.
 
 #include "base/text.h"
-#include "lab/scenario/lesson_fields.h"
+#include "classroom/lessons/lesson_fields.h"
 
 namespace raftarium::lab {
 namespace {

@@ -1,13 +1,13 @@
-#include "lab/scenario/chapter.h"
+#include "classroom/answers/chapter.h"
 
 #include <algorithm>
 #include <charconv>
 #include <utility>
 
 #include "base/text.h"
+#include "classroom/lessons/lesson_fields.h"
+#include "classroom/lessons/lesson_text.h"
 #include "json/given_text.h"
-#include "lab/scenario/lesson_fields.h"
-#include "lab/scenario/lesson_text.h"
 #include "lab/scenario/scenario_parts.h"
 
 namespace raftarium::lab {

@@ -1,4 +1,4 @@
-#include "lab/scenario/lesson_fields.h"
+#include "classroom/lessons/lesson_fields.h"
 
 #include "base/writing_systems.h"
 
