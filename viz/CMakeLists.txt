@@ -17,7 +17,7 @@ raftarium_module(
     frame/log_past.cpp frame/mechanisms.cpp frame/message_words.cpp frame/metrics.cpp frame/next.cpp frame/origin.cpp
     frame/progress.cpp frame/quorum.cpp frame/step_weight.cpp frame/stored_log.cpp frame/summary.cpp frame/veil.cpp
     frame/marks/callouts.cpp frame/marks/caption.cpp frame/marks/causes.cpp frame/marks/decision.cpp
-    frame/marks/director.cpp frame/marks/evidence.cpp frame/marks/focus.cpp frame/marks/focus_words.cpp
+    frame/marks/focus_timer.cpp frame/marks/evidence.cpp frame/marks/focus.cpp frame/marks/focus_words.cpp
     frame/marks/disk_words.cpp frame/marks/harm.cpp frame/marks/verdicts.cpp
     actions/acts.cpp actions/auto_speed.cpp actions/commands.cpp actions/controls.cpp actions/exports.cpp
     actions/forms.cpp actions/held_keys.cpp actions/keyboard.cpp actions/library.cpp actions/link_view.cpp

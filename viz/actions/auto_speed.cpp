@@ -181,7 +181,7 @@ void AutoSpeed::find_cue(const lab::Timeline& timeline, std::int64_t until_us) {
 }
 
 double AutoSpeed::advance(const lab::Timeline& timeline, double real_s, std::int64_t stop_us,
-                          const Director& director, double clock_s) {
+                          const FocusTimer& focus_timer, double clock_s) {
   constexpr double kSlowestFactor = 1e-5;  // 0 would mean that there is none yet
   follow(timeline);
   if (scout_ && scout_->cue && scout_->cue->time_us <= now_us_) {
@@ -190,15 +190,15 @@ double AutoSpeed::advance(const lab::Timeline& timeline, double real_s, std::int
     scout_.reset();
   }
   factor_ = kSlowestFactor;
-  if (!director.has_seen(timeline) || director.wants_stillness(clock_s) || real_s <= 0) return 0;
-  const Focus& focus = director.picker().focus();
-  const double unread_s = director.unread_s(clock_s);
+  if (!focus_timer.has_seen(timeline) || focus_timer.wants_stillness(clock_s) || real_s <= 0) return 0;
+  const Focus& focus = focus_timer.picker().focus();
+  const double unread_s = focus_timer.unread_s(clock_s);
   if (unread_s > 0 && traits_of(focus.kind).lasts != FocusKind::Lasts::Summary) busy_s_ = 0;
   double forward_us = advance(timeline, real_s, stop_us);
 
-  // The director may have changed its focus without an event.
+  // The focus_timer may have changed its focus without an event.
   if (scout_ && !scout_->cue && scout_->serial != focus.serial) scout_.reset();
-  if (!scout_) scout_.emplace(Scout{timeline.run(), director.picker(), focus.serial});
+  if (!scout_) scout_.emplace(Scout{timeline.run(), focus_timer.picker(), focus.serial});
   const double longest_wait_s =
       std::max({0.0, unread_s, next_election_s_ - clock_s, next_reply_s_ - clock_s});
   find_cue(timeline, now_us_ + 1 + std::llround(forward_us * (1 + longest_wait_s / real_s)));

@@ -8,7 +8,7 @@
 //
 // If the cluster stays busy without a turning point, all phases get quicker.
 //
-// These phases say how fast time may go. With a Director, it also waits: no caption comes before the last one is read,
+// These phases say how fast time may go. With a FocusTimer, it also waits: no caption comes before the last one is read,
 // no term follows another within a second, and the replies that a tally counts arrive one by one.
 
 #include <cstdint>
@@ -18,7 +18,7 @@
 
 #include "lab/timeline/run.h"
 #include "lab/timeline/timeline.h"
-#include "viz/frame/marks/director.h"
+#include "viz/frame/marks/focus_timer.h"
 
 namespace raftarium::viz {
 
@@ -26,9 +26,9 @@ class AutoSpeed {
  public:
   // Returns the virtual microseconds that pass in `real_s` seconds. `stop_us`: the caller stops there; 0: nowhere.
   double advance(const lab::Timeline& timeline, double real_s, std::int64_t stop_us);
-  // The same, but it waits for the director. `clock_s`: as in PlayClock.
+  // The same, but it waits for the focus_timer. `clock_s`: as in PlayClock.
   double advance(const lab::Timeline& timeline, double real_s, std::int64_t stop_us,
-                 const Director& director, double clock_s);
+                 const FocusTimer& focus_timer, double clock_s);
   // Virtual seconds per real second in the last call.
   double factor() const { return factor_; }
 
@@ -45,11 +45,11 @@ class AutoSpeed {
     bool starts_election = false;
     bool is_counted = false;  // a reply
   };
-  // Plays a copy of the run, and picks its focus as the director will.
+  // Plays a copy of the run, and picks its focus as the focus_timer will.
   struct Scout {
     lab::Run run;
     FocusPicker picker;
-    std::uint64_t serial;  // of the director's focus when it set out
+    std::uint64_t serial;  // of the focus_timer's focus when it set out
     std::optional<Cue> cue{};
   };
 

@@ -60,7 +60,7 @@ lab::Resumable<> Playback::aim_in_parts(lab::Timeline copy, std::int64_t stop_us
 }
 
 std::int64_t Playback::advance(double real_s, const lab::Timeline* timeline, std::int64_t stop_us,
-                               const Director* director) {
+                               const FocusTimer* focus_timer) {
   if (!playing_) return 0;
   const double passed_s = std::clamp(real_s, 0.0, 0.25);
   played_s_ += passed_s;
@@ -71,8 +71,8 @@ std::int64_t Playback::advance(double real_s, const lab::Timeline* timeline, std
     aim_->left_s -= passed_s;
     owed_us_ += aim_->left_s > 0 ? auto_.advance(*timeline, passed_s * aim_->haste, aim_->stop_us)
                                  : static_cast<double>(aim_->stop_us - timeline->now_us());
-  } else if (director != nullptr) {
-    owed_us_ += auto_.advance(*timeline, passed_s, stop_us, *director, played_s_);
+  } else if (focus_timer != nullptr) {
+    owed_us_ += auto_.advance(*timeline, passed_s, stop_us, *focus_timer, played_s_);
   } else {
     owed_us_ += auto_.advance(*timeline, passed_s, stop_us);
   }

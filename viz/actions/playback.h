@@ -82,9 +82,9 @@ class Playback {
   // Returns the virtual time that passes in `real_s` seconds. Fractions of a microsecond are kept for the next call. A
   // long gap, such as a tab in the background, counts as a quarter of a second.
   // Automatic speed needs the `timeline`, and hurries to `stop_us` if nothing happens before it.
-  // Unless it has an aim, it waits for the `director`.
+  // Unless it has an aim, it waits for the `focus_timer`.
   std::int64_t advance(double real_s, const lab::Timeline* timeline = nullptr, std::int64_t stop_us = 0,
-                       const Director* director = nullptr);
+                       const FocusTimer* focus_timer = nullptr);
   // Returns nullopt while paused.
   std::optional<PlayClock> clock() const {
     if (!playing_) return std::nullopt;

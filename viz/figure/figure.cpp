@@ -115,7 +115,7 @@ base::Status Figure::open(const std::string& name, std::string_view text, const 
   notice_s_ = 0;
   playback_.pause();
   frame_ = {};
-  director_ = {};
+  focus_timer_ = {};
   step_.reset();
   if (parts.has("answer_step")) open_step(parts.value("answer_step"));
   refresh();
@@ -150,7 +150,7 @@ void Figure::set_speed(double factor) {
 
 void Figure::seek(std::int64_t time_us) {
   is_frozen_ = false;
-  director_ = {};
+  focus_timer_ = {};
   timeline_->seek_time(std::clamp<std::int64_t>(time_us, 0, kLatestUs));
   refresh();
 }
@@ -270,7 +270,7 @@ void Figure::refresh() {
                                 {},
                                 selection_.may_show_disks()},
                                std::move(frame_));
-  if (!follows_step()) director_.direct(*timeline_, playback_.clock(), frame_);
+  if (!follows_step()) focus_timer_.direct(*timeline_, playback_.clock(), frame_);
   if (step_) frame_.focus.reset();  // the step has a sentence of its own
   if (side_by_side_) side_by_side_->follow(*timeline_, frame_);
   wake();
@@ -280,7 +280,7 @@ void Figure::play_on(double real_s) {
   const bool aims = follows_step() && playback_.playing();
   if (aims) playback_.aim_at(*timeline_, until_us_, kLongestStepS);
   const std::int64_t forward_us =
-      playback_.advance(real_s, &*timeline_, until_us_, step_ ? nullptr : &director_);
+      playback_.advance(real_s, &*timeline_, until_us_, step_ ? nullptr : &focus_timer_);
   if (aims && timeline_->now_us() + forward_us >= until_us_) {
     classroom::seek_step_end(*timeline_, step_->end);
     playback_.pause();

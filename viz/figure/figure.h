@@ -102,7 +102,7 @@ class Figure : private CommandSink {
   Playback playback_;
   Selection selection_;
   Frame frame_;
-  Director director_;
+  FocusTimer focus_timer_;
   std::vector<sim::Command> acts_;  // since the last picture
   std::string notice_;
   double notice_s_ = 0;

@@ -289,7 +289,7 @@ struct Frame {
   RuleAccess rule_access = RuleAccess::None;
   std::shared_ptr<const LitRules> rules;         // null unless they were requested and are allowed
   std::shared_ptr<const DecisionMark> decision;  // the last one; null unless it was requested
-  // Set by a Director (marks/director.h).
+  // Set by a FocusTimer (marks/focus_timer.h).
   std::shared_ptr<const Focus> focus;  // null if the source has none, or a task hides it
   std::optional<PlayClock> clock;      // nullopt while paused
 };
@@ -315,7 +315,7 @@ struct Looking {
   bool settings = false;             // includes Frame::running_cluster
   RulesLooking rules{};              // for add_lit_rules()
   bool decision = false;             // includes the last decision, which takes a short replay
-  std::optional<PlayClock> clock{};  // for the Director
+  std::optional<PlayClock> clock{};  // for the FocusTimer
   bool disks = false;                // includes StorageView::log of every server
   friend bool operator==(const Looking&, const Looking&) = default;
 };

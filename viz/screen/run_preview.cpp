@@ -19,7 +19,7 @@ void RunPreview::advance(Playback& playback, double real_s) {
   const std::int64_t end_us = run_->scenario.end_us();
   const bool was_before_end = timeline.now_us() < end_us;
   const std::int64_t to_us =
-      timeline.now_us() + playback.advance(real_s, &timeline, end_us, source_.director());
+      timeline.now_us() + playback.advance(real_s, &timeline, end_us, source_.focus_timer());
   timeline.run_until(was_before_end ? std::min(to_us, end_us) : to_us, kStepsPerFrame);
   if (was_before_end && timeline.now_us() >= end_us) playback.pause();
 }

@@ -78,7 +78,7 @@ lab::Timeline& SideBySide::change_other() {
   search_.reset();  // its cursor may be on a branch that is about to go
   is_behind_ = true;
   frame_ = Frame();
-  director_ = {};
+  focus_timer_ = {};
   return other_;
 }
 
@@ -129,7 +129,7 @@ void SideBySide::follow(const lab::Timeline& current, const Frame& frame, std::u
                        std::move(frame_));
   std::optional<PlayClock> clock = frame.clock;
   if (clock) clock->waits = false;  // the speed follows the current run
-  director_.direct(other_, clock, frame_);
+  focus_timer_.direct(other_, clock, frame_);
   sides_.current = other_is_a_ ? 1 : 0;
   update_side(current, frame, sides_.runs.at(sides_.current));
   update_side(other_, frame_, sides_.runs.at(1 - sides_.current));

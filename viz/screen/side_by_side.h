@@ -12,7 +12,7 @@
 #include "lab/timeline/replay_settings.h"
 #include "lab/timeline/timeline.h"
 #include "viz/actions/selection.h"
-#include "viz/frame/marks/director.h"
+#include "viz/frame/marks/focus_timer.h"
 #include "viz/frame/sides.h"
 
 namespace raftarium::viz {
@@ -57,7 +57,7 @@ class SideBySide {
   bool other_is_a_ = false;
   Selection selection_;
   Frame frame_;
-  Director director_;
+  FocusTimer focus_timer_;
   Sides sides_;
   std::optional<std::array<std::shared_ptr<const DecisionMark>, 2>>
       differing_;  // of A and B, once they are found

@@ -81,7 +81,7 @@ const Frame& TimelineSource::frame(const Looking& looking) {
   frame_ = build_frame(*timeline_, allowed, std::move(frame_));
   frame_.rule_access = access;
   if (allowed.clock && filter_ != nullptr && !filter_->shows_decision()) allowed.clock->waits = false;
-  director_.direct(*timeline_, allowed.clock, frame_);
+  focus_timer_.direct(*timeline_, allowed.clock, frame_);
   if (filter_ != nullptr && !filter_->shows_focus()) frame_.focus.reset();
   if (looking.rules.wanted && access == RuleAccess::Live)
     add_lit_rules(*timeline_, looking.rules, std::move(lit), frame_);

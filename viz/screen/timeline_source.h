@@ -6,7 +6,7 @@
 #include <string>
 
 #include "lab/timeline/timeline.h"
-#include "viz/frame/marks/director.h"
+#include "viz/frame/marks/focus_timer.h"
 #include "viz/screen/frame_source.h"
 
 namespace raftarium::viz {
@@ -46,11 +46,11 @@ class TimelineSource : public FrameSource {
   const Frame& frame(const Looking& looking) override;
   const Frame& last_frame() const { return frame_; }
   // For automatic speed. Null if the last frame has no focus.
-  const Director* director() const { return frame_.focus != nullptr ? &director_ : nullptr; }
+  const FocusTimer* focus_timer() const { return frame_.focus != nullptr ? &focus_timer_ : nullptr; }
   // After a change of the past, such as the name of a moment: the next frame takes nothing from the last one.
   void rebuild() {
     frame_ = Frame();
-    director_ = {};
+    focus_timer_ = {};
     invalidate();
   }
   // Call it after a change that does not move the position, such as renaming a branch.
@@ -93,7 +93,7 @@ class TimelineSource : public FrameSource {
   const FrameFilter* filter_ = nullptr;
   std::optional<std::int64_t> seek_target_us_;
   Frame frame_;
-  Director director_;
+  FocusTimer focus_timer_;
   std::optional<Position> built_for_;
   bool was_quiet_ = false;  // the filter has removed parts of `frame_`
 };

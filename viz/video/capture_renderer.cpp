@@ -61,7 +61,7 @@ base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t ti
   }
   if (!clock)
     clock = PlayClock{static_cast<double>(time_us - capture.from_us) / 1e6 / capture.speed, capture.speed};
-  director_.direct(timeline_, looking.decision ? std::nullopt : clock, frame_);
+  focus_timer_.direct(timeline_, looking.decision ? std::nullopt : clock, frame_);
   if (target.tab == Tab::Rules) {
     const auto hold_us = static_cast<std::int64_t>(plays ? clock->speed * RulesLooking::kHoldS * 1e6 : 0);
     add_lit_rules(timeline_, {true, selection_.member, selection_.message, hold_us}, lit, frame_);
@@ -81,7 +81,7 @@ void CaptureRenderer::plan(CaptureOptions& capture) {
     for (int step = 0; step < steps; ++step) {
       static_cast<void>(set(capture, now.time_us, now.clock));  // Camera::check_view() reports it
       const std::int64_t forward_us =
-          playback.advance(1.0 / capture.rate / steps, &timeline_, capture.to_us, &director_);
+          playback.advance(1.0 / capture.rate / steps, &timeline_, capture.to_us, &focus_timer_);
       now = {std::min(capture.to_us, now.time_us + forward_us), playback.clock().value_or(PlayClock())};
     }
     pace.push_back(now);

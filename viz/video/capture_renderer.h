@@ -45,7 +45,7 @@ class CaptureRenderer : private CommandSink {
   std::size_t shot_ = 0;
   Selection selection_;
   Frame frame_;
-  Director director_;
+  FocusTimer focus_timer_;
   std::optional<base::Status> linked_;  // the result of follow_link()
   std::optional<SideBySide> side_by_side_;
 };

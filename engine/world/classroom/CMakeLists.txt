@@ -27,7 +27,7 @@ raftarium_module(
     catalog/own_tasks.cpp catalog/reading.cpp
     exercises/exercise_own.cpp exercises/exercise_read.cpp exercises/fairness.cpp exercises/generated_case.cpp
     exercises/judge.cpp exercises/repair.cpp exercises/retries.cpp
-    game/director.cpp game/game.cpp game/level.cpp game/level_episodes.cpp game/mistakes.cpp game/safeguards.cpp
+    game/episode_builder.cpp game/game.cpp game/level.cpp game/level_episodes.cpp game/mistakes.cpp game/safeguards.cpp
     game/shortcuts.cpp game/turn.cpp game/turn_prompts.cpp game/turn_rules.cpp
     lessons/goal_fields.cpp lessons/lesson.cpp lessons/lesson_check.cpp lessons/lesson_fields.cpp
     lessons/lesson_source.cpp lessons/lesson_text.cpp

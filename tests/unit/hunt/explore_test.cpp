@@ -64,7 +64,7 @@ TEST_CASE("random walks through the looked-up steps end where a world ends") {
     CAPTURE(std::string(cluster));
     const lab::Scenario opening =
         opening_of(scenario_with(cluster + std::string(R"(, "request_timeout_us": 4000000)")), 0);
-    const Director frozen(opening, {});
+    const ReplayBuilder frozen(opening, {});
     ClusterSpace space(frozen.world(), {.budgets = budgets}, frozen.had_slow_disks());
     base::Prng prng(1);
     for (std::size_t walk = 0; walk < 100 / test::kOneIn / test::kOneIn; ++walk) {
@@ -84,9 +84,9 @@ TEST_CASE("random walks through the looked-up steps end where a world ends") {
         space.expand(state, next);
       }
       moves.erase(moves.begin());
-      Director director(opening, {});
-      REQUIRE_FALSE(director.perform(space.transitions_of(moves), 1000).has_value());
-      REQUIRE(fingerprints_in(director.world()) == fingerprints_in(space, state, opening.cluster.members));
+      ReplayBuilder builder(opening, {});
+      REQUIRE_FALSE(builder.perform(space.transitions_of(moves), 1000).has_value());
+      REQUIRE(fingerprints_in(builder.world()) == fingerprints_in(space, state, opening.cluster.members));
     }
   }
 }

@@ -1,4 +1,4 @@
-// The choice of the focus from plain events, and the director with the automatic speed, without a screen.
+// The choice of the focus from plain events, and the focus_timer with the automatic speed, without a screen.
 
 #include "viz/frame/marks/focus.h"
 
@@ -45,7 +45,7 @@ struct WatchedRun {
   const Frame& draw() {
     picture_memory::begin();
     lab::Timeline& timeline = source.timeline();
-    timeline.run_until(timeline.now_us() + playback.advance(1.0 / 30, &timeline, 0, source.director()));
+    timeline.run_until(timeline.now_us() + playback.advance(1.0 / 30, &timeline, 0, source.focus_timer()));
     const Frame& frame = source.frame({{}, {}, false, false, false, {}, false, playback.clock()});
     const Caption caption = caption_for(frame, nullptr, true);
     if (captions.empty() || !captions.back().starts_with(std::string_view(caption.what)))

@@ -397,7 +397,7 @@ void Workbench::advance(double real_s, bool has_dialog) {
     preview_.advance(playback(), real_s);
   } else if (const std::int64_t forward_us =
                  playback().advance(real_s * (selection().stage.is_aiming ? kSlowedForPointer : 1),
-                                    &timeline(), 0, source_.director());
+                                    &timeline(), 0, source_.focus_timer());
              forward_us > 0 && !greets_) {
     // The cards of named moments describe a single run.
     if (view() != View::Watch && !is_led()) {

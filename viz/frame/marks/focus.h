@@ -1,6 +1,6 @@
 #pragma once
 // Focus: the one event that matters now. The caption says it, the stage highlights it, and automatic speed waits for
-// it. Pure: it knows neither real time nor a screen. director.h adds the time for reading.
+// it. Pure: it knows neither real time nor a screen. focus_timer.h adds the time for reading.
 
 #include <array>
 #include <cstdint>

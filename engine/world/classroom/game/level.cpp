@@ -9,7 +9,7 @@
 
 #include "base/check.h"
 #include "base/shuffle.h"
-#include "classroom/game/director.h"
+#include "classroom/game/episode_builder.h"
 #include "lab/scenario/scripted_cluster.h"
 #include "lab/timeline/run.h"
 
@@ -86,9 +86,9 @@ Game game_of(const Level& level, std::uint64_t seed) {
     std::vector<Episode> episodes = level.episodes;
     episodes.push_back(level.extras[prng.below(static_cast<std::uint32_t>(level.extras.size()))]);
     base::shuffle(episodes, prng);
-    Director director(cluster, level.crashes, prng);
-    for (const Episode episode : episodes) episode(director);
-    Game game{director.scenario(), director.player(), {}};
+    EpisodeBuilder builder(cluster, level.crashes, prng);
+    for (const Episode episode : episodes) episode(builder);
+    Game game{builder.scenario(), builder.player(), {}};
     game.turns = turns_in(game, level.asks);
     const std::vector<Turn> chosen = chosen_turns(game.turns, level.asks, prng);
     if (chosen.size() < kTurnsOfALevel) continue;

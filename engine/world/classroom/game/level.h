@@ -18,8 +18,8 @@ namespace raftarium::classroom {
 
 inline constexpr std::size_t kTurnsOfALevel = 10;
 
-class Director;
-using Episode = void (*)(Director&);
+class EpisodeBuilder;
+using Episode = void (*)(EpisodeBuilder&);
 
 struct Level {
   const char* name;  // in an exercise's "level"

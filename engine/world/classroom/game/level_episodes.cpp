@@ -1,7 +1,7 @@
 // The levels, and the episodes that they are made of. Each episode leads to a decision on which much depends. Unless it
 // says otherwise, it is for three servers: the player, `a` and `b`. At its beginning `a` leads, or the player does.
 
-#include "classroom/game/director.h"
+#include "classroom/game/episode_builder.h"
 #include "classroom/game/level.h"
 
 namespace raftarium::classroom {
@@ -16,13 +16,13 @@ struct Cast {
   raft::NodeId a;
   raft::NodeId b;
 };
-Cast cast_of(const Director& play, const Director::Servers& others) {
+Cast cast_of(const EpisodeBuilder& play, const EpisodeBuilder::Servers& others) {
   return {play.player(), others[0], others[1]};
 }
 
 // Elections.
 
-void longer_but_older_log(Director& play) {
+void longer_but_older_log(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   const unsigned surplus = play.draw(2, 3);
   play.connect({you, b});
@@ -38,7 +38,7 @@ void longer_but_older_log(Director& play) {
   play.stand(a);
 }
 
-void shorter_but_newer_log(Director& play) {
+void shorter_but_newer_log(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_leader());
   play.connect({a, b});
   play.write(you, play.draw(2, 3));
@@ -49,7 +49,7 @@ void shorter_but_newer_log(Director& play) {
   play.stand(b);
 }
 
-void two_candidates(Director& play) {
+void two_candidates(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   play.elect(a, {you});
   if (play.crashes()) play.reboot(you);
@@ -57,7 +57,7 @@ void two_candidates(Director& play) {
   play.stand(b);
 }
 
-void candidate_behind(Director& play) {
+void candidate_behind(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   play.connect({a, you});
   play.write(a, play.draw(1, 2));
@@ -67,7 +67,7 @@ void candidate_behind(Director& play) {
 }
 
 // A vote for the player arrives in the next term, which another server has won.
-void late_vote(Director& play) {
+void late_vote(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   play.connect({you, b});
   play.time_out(you);
@@ -80,7 +80,7 @@ void late_vote(Director& play) {
 }
 
 // The voter is ahead with its log, and perhaps with its term.
-void refused_candidacy(Director& play) {
+void refused_candidacy(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   play.connect({a, b});
   play.write(a, 1);
@@ -91,7 +91,7 @@ void refused_candidacy(Director& play) {
   play.stand(you);
 }
 
-void late_request(Director& play) {
+void late_request(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   play.connect({you, b});
   play.time_out(b);
@@ -103,7 +103,7 @@ void late_request(Director& play) {
 
 // Replication.
 
-void missed_entries(Director& play) {
+void missed_entries(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   play.connect({a, b});
   play.write(a, play.draw(1, 2));
@@ -114,7 +114,7 @@ void missed_entries(Director& play) {
 }
 
 // The leader has committed more than one AppendEntries carries.
-void far_behind(Director& play) {
+void far_behind(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   play.connect({a, b});
   play.write(a, 3);
@@ -123,7 +123,7 @@ void far_behind(Director& play) {
   play.wait_ms(kUntilKnownMs);
 }
 
-void conflicting_entries(Director& play) {
+void conflicting_entries(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_leader());
   play.connect({a, b});
   play.write(you, play.draw(1, 3));
@@ -137,7 +137,7 @@ void conflicting_entries(Director& play) {
 }
 
 // An AppendEntries arrives after a later one, whose entry is committed by then.
-void late_append(Director& play) {
+void late_append(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   play.connect({a, you});
   play.write(a, 1);
@@ -147,7 +147,7 @@ void late_append(Director& play) {
   play.release(append);
 }
 
-void stale_leader(Director& play) {
+void stale_leader(EpisodeBuilder& play) {
   const auto [you, a, b] = cast_of(play, play.begin_as_follower());
   play.connect({you, b});
   play.write(a, 1);
@@ -160,18 +160,19 @@ void stale_leader(Director& play) {
 
 // The leader. These are for three or five servers.
 
-Director::Servers part_of(const Director::Servers& servers, std::size_t from, std::size_t count) {
+EpisodeBuilder::Servers part_of(const EpisodeBuilder::Servers& servers, std::size_t from,
+                                std::size_t count) {
   const auto first = servers.begin() + static_cast<std::ptrdiff_t>(from);
   return {first, first + static_cast<std::ptrdiff_t>(count)};
 }
 
-Director::Servers with_player(const Director& play, Director::Servers servers) {
+EpisodeBuilder::Servers with_player(const EpisodeBuilder& play, EpisodeBuilder::Servers servers) {
   servers.push_back(play.player());
   return servers;
 }
 
-void figure_8(Director& play) {
-  const Director::Servers others = play.begin_as_leader();
+void figure_8(EpisodeBuilder& play) {
+  const EpisodeBuilder::Servers others = play.begin_as_leader();
   const std::size_t half = others.size() / 2;
   play.connect(with_player(play, part_of(others, 0, half - 1)));
   play.write(play.player(), 1);
@@ -187,16 +188,16 @@ void figure_8(Director& play) {
   play.wait_ms(kUntilCommittedMs);
 }
 
-void deposed_leader(Director& play) {
-  const Director::Servers others = play.begin_as_leader();
+void deposed_leader(EpisodeBuilder& play) {
+  const EpisodeBuilder::Servers others = play.begin_as_leader();
   play.elect(others.front(), part_of(others, 1, others.size() - 1));
   play.connect({play.player(), others.back()});
   play.wait_ms(77);
 }
 
-void lagging_follower(Director& play) {
-  const Director::Servers others = play.begin_as_leader();
-  const Director::Servers near = part_of(others, 0, others.size() / 2);
+void lagging_follower(EpisodeBuilder& play) {
+  const EpisodeBuilder::Servers others = play.begin_as_leader();
+  const EpisodeBuilder::Servers near = part_of(others, 0, others.size() / 2);
   play.connect(with_player(play, near));
   play.write(play.player(), play.draw(2, 3));
   play.wait_ms(kUntilKnownMs);
@@ -207,9 +208,9 @@ void lagging_follower(Director& play) {
 }
 
 // The reply arrives when the player leads again, in a later term.
-void late_reply(Director& play) {
-  const Director::Servers others = play.begin_as_leader();
-  const Director::Servers near = part_of(others, 0, others.size() / 2);
+void late_reply(EpisodeBuilder& play) {
+  const EpisodeBuilder::Servers others = play.begin_as_leader();
+  const EpisodeBuilder::Servers near = part_of(others, 0, others.size() / 2);
   play.connect(with_player(play, near));
   play.write(play.player(), 1);
   play.wait_ms(11);

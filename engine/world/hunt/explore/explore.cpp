@@ -53,15 +53,15 @@ base::Status remove_timing(lab::Scenario& opening, bool has_begun) {
 void play_again(const lab::Scenario& opening, const Exploration& exploration,
                 const std::vector<Transition>& transitions, Explored& result) {
   for (const sim::TimeUs pause_us : {50'000, 1000, 1}) {
-    Director director(opening, exploration.target, exploration.keeps_cuts);
-    result.failure = director.perform(transitions, pause_us);
+    ReplayBuilder builder(opening, exploration.target, exploration.keeps_cuts);
+    result.failure = builder.perform(transitions, pause_us);
     if (!result.failure) continue;
-    result.scenario = director.scenario();
+    result.scenario = builder.scenario();
     explain(*result.scenario, *result.failure,
             base::text("A search through all schedules found this after ", transitions.size(),
                        " moves, with ", describe(exploration.budgets),
                        ". Clocks are stopped, and each message is delivered explicitly."));
-    result.setup = director.setup();
+    result.setup = builder.setup();
     const sim::TimeUs begin_us = opening.duration_us > 0 ? opening.duration_us + 1 : 0;
     auto& moments = result.scenario->moments;
     if (!result.setup.empty() && begin_us <= result.scenario->duration_us)
@@ -104,7 +104,7 @@ base::Result<Explored> explore(const lab::Scenario& scenario, const Exploration&
     return status.error();
   if (auto status = check_opening(opening, target); !status) return status.error();
   // Nothing may end the opening early.
-  const Director frozen(opening, {.from_us = lab::kMaxDurationUs + 1}, exploration.keeps_cuts);
+  const ReplayBuilder frozen(opening, {.from_us = lab::kMaxDurationUs + 1}, exploration.keeps_cuts);
   ClusterSpace space(frozen.world(), exploration, frozen.had_slow_disks());
   Explored result{search(space, exploration.limits, go_on)};
   result.member_states = space.members().states();

@@ -19,26 +19,26 @@ bool is_request(const Transition& transition) {
 
 }  // namespace
 
-Director::Director(lab::Scenario opening, const Target& target, bool keeps_cuts)
+ReplayBuilder::ReplayBuilder(lab::Scenario opening, const Target& target, bool keeps_cuts)
     : scenario_(std::move(opening)), trial_(scenario_, target, Trial::Excuses::None) {
   if (scenario_.duration_us > 0) trial_.run_before(scenario_.duration_us + 1);
   freeze_network(keeps_cuts);
   freeze_members();
 }
 
-bool Director::act(const sim::Command& command) {
+bool ReplayBuilder::act(const sim::Command& command) {
   if (trial_.is_over() || !world().check(command) || !world().in_vain(command).empty()) return false;
   scenario_.actions.push_back({command, world().now_us(), std::nullopt, std::nullopt});
   return trial_.act(command).ok();
 }
 
-bool Director::set_up(const sim::Command& command, SetupAction::Kind kind) {
+bool ReplayBuilder::set_up(const sim::Command& command, SetupAction::Kind kind) {
   const bool done = act(command);
   if (done) setup_.push_back({kind, world().moments()});
   return done;
 }
 
-void Director::freeze_network(bool keeps_cuts) {
+void ReplayBuilder::freeze_network(bool keeps_cuts) {
   // The next action makes all links alike, so a link that delivers nothing is cut first.
   for (const raft::NodeId from : world().members()) {
     for (const raft::NodeId to : world().members()) {
@@ -63,7 +63,7 @@ void Director::freeze_network(bool keeps_cuts) {
   }
 }
 
-void Director::freeze_members() {
+void ReplayBuilder::freeze_members() {
   bool has_disk_settings = false;
   for (const raft::NodeId node : world().members()) {
     set_up({.kind = Order::Drift, .node = node, .drift_ppm = kStandsStill});
@@ -82,7 +82,8 @@ void Director::freeze_members() {
   trial_.run_before(quiet_us);
 }
 
-std::optional<Failure> Director::perform(const std::vector<Transition>& transitions, sim::TimeUs pause_us) {
+std::optional<Failure> ReplayBuilder::perform(const std::vector<Transition>& transitions,
+                                              sim::TimeUs pause_us) {
   // A request needs this long to its member, and so does an answer to its client. Earlier answers arrive before a
   // request leaves.
   const sim::TimeUs way_us = world().config().latency_min_us;
@@ -103,8 +104,8 @@ std::optional<Failure> Director::perform(const std::vector<Transition>& transiti
 }
 
 // No command ends a sync. So a disk is told beforehand how long its next sync takes, if the transition may begin one.
-void Director::plan_syncs(const std::vector<Transition>& transitions,
-                          const std::vector<sim::TimeUs>& times_us, std::size_t at) {
+void ReplayBuilder::plan_syncs(const std::vector<Transition>& transitions,
+                               const std::vector<sim::TimeUs>& times_us, std::size_t at) {
   raft::NodeId node = transitions[at].node;
   for (const auto& [id, flight] : world().flights()) {
     if (transitions[at].kind == Transition::Kind::Deliver &&
@@ -125,11 +126,11 @@ void Director::plan_syncs(const std::vector<Transition>& transitions,
     set_up({.kind = Order::SetDisk, .node = node, .disk = {.sync_min_us = takes_us}});
 }
 
-bool Director::perform(const Transition& transition) {
+bool ReplayBuilder::perform(const Transition& transition) {
   return transition.kind == Transition::Kind::Input ? give_input(transition) : move_message(transition);
 }
 
-bool Director::move_message(const Transition& transition) {
+bool ReplayBuilder::move_message(const Transition& transition) {
   const sim::Flight* flight = nullptr;
   std::size_t equal = 0;
   for (const auto& [id, one] : world().flights()) {
@@ -150,7 +151,7 @@ bool Director::move_message(const Transition& transition) {
   return delivered;
 }
 
-bool Director::give_input(const Transition& transition) {
+bool ReplayBuilder::give_input(const Transition& transition) {
   const raft::NodeId node = transition.node;
   switch (transition.input.kind) {
     case Input::Kind::Timeout:

@@ -9,13 +9,13 @@
 
 namespace raftarium::hunt {
 
-// Director: a world in which nothing happens by itself, and the scenario that makes it so.
-class Director {
+// ReplayBuilder: a world in which nothing happens by itself, and the scenario that makes it so.
+class ReplayBuilder {
  public:
   // Plays the opening (see opening_of()) and freezes its world: clocks stand still, and messages wait to be
   // delivered. Links are healed, unless `keeps_cuts`. Paused members resume, syncs that are under way end, and requests
   // reach their members.
-  Director(lab::Scenario opening, const Target& target, bool keeps_cuts = false);
+  ReplayBuilder(lab::Scenario opening, const Target& target, bool keeps_cuts = false);
 
   const sim::World& world() const { return trial_.world(); }
   // Whether a sync of the scenario took time.

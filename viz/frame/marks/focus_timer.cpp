@@ -1,4 +1,4 @@
-#include "viz/frame/marks/director.h"
+#include "viz/frame/marks/focus_timer.h"
 
 #include <algorithm>
 #include <utility>
@@ -73,7 +73,7 @@ bool FlashGuard::pass(double clock_s, Frame& frame) {
   return true;
 }
 
-void Director::read_story(const lab::Timeline& timeline) {
+void FocusTimer::read_story(const lab::Timeline& timeline) {
   const std::span<const lab::StoryLine> story = timeline.story(kLinesLookedBack);
   const auto first = std::partition_point(story.begin(), story.end(), [&](const lab::StoryLine& line) {
     return line.event <= event_ && line.time_us <= time_us_;  // a wait is told between two events
@@ -88,7 +88,7 @@ void Director::read_story(const lab::Timeline& timeline) {
   }
 }
 
-void Director::enqueue(const Focus& focus) {
+void FocusTimer::enqueue(const Focus& focus) {
   constexpr std::size_t kMaxWaiting = 3;
   const Focus* last = waiting_.empty() ? nullptr : &waiting_.back();
   if (last == nullptr || !is_turning_point(*last) || focus.is_by_hand) {
@@ -100,7 +100,7 @@ void Director::enqueue(const Focus& focus) {
 }
 
 // `waits`: as in PlayClock.
-bool Director::may_show_next(bool waits) const {
+bool FocusTimer::may_show_next(bool waits) const {
   constexpr double kGlimpseS = 0.5;
   constexpr double kHeadlineS = 1.6;
   const Focus& next = waiting_.front();
@@ -110,7 +110,7 @@ bool Director::may_show_next(bool waits) const {
 }
 
 // If an event has joined the focus that is shown, it gets half the time again.
-void Director::show(Focus focus, const lab::Timeline& timeline, const Frame& frame) {
+void FocusTimer::show(Focus focus, const lab::Timeline& timeline, const Frame& frame) {
   const FocusKind& traits = traits_of(focus.kind);
   const bool is_new = shown_ == nullptr || shown_->serial != focus.serial;
   const bool stops =
@@ -125,7 +125,7 @@ void Director::show(Focus focus, const lab::Timeline& timeline, const Frame& fra
   shown_ = std::make_shared<const Focus>(std::move(focus));
 }
 
-void Director::replace_if_over(const lab::Timeline& timeline, const Frame& frame) {
+void FocusTimer::replace_if_over(const lab::Timeline& timeline, const Frame& frame) {
   using Kind = Focus::Kind;
   const Focus& focus = *shown_;
   const FocusKind::Lasts lasts = traits_of(focus.kind).lasts;
@@ -138,7 +138,7 @@ void Director::replace_if_over(const lab::Timeline& timeline, const Frame& frame
 }
 
 // A frame forgets a loss after some virtual time, which at a high speed is gone in a blink.
-void Director::keep_losses(Frame& frame) {
+void FocusTimer::keep_losses(Frame& frame) {
   losses_.resize(frame.members.size());
   for (std::size_t i = 0; i < losses_.size(); ++i) {
     Loss& loss = losses_[i];
@@ -151,10 +151,11 @@ void Director::keep_losses(Frame& frame) {
   }
 }
 
-void Director::direct(const lab::Timeline& timeline, const std::optional<PlayClock>& clock, Frame& frame) {
+void FocusTimer::direct(const lab::Timeline& timeline, const std::optional<PlayClock>& clock,
+                        Frame& frame) {
   if (shown_ == nullptr || branch_ != frame.branch || frame.event < event_ || frame.time_us < time_us_ ||
       (clock && clock->seconds < clock_s_)) {
-    *this = Director();
+    *this = FocusTimer();
     picker_ = FocusPicker(timeline.world().config().shortest_election_us());
     time_us_ = frame.time_us;
   }

@@ -1,5 +1,5 @@
 #pragma once
-// Director: steers a cluster through the episodes of a level, and notes the actions. Private to classroom/.
+// EpisodeBuilder: steers a cluster through the episodes of a level, and notes the actions. Private to classroom/.
 
 #include <cstdint>
 #include <vector>
@@ -10,13 +10,13 @@
 
 namespace raftarium::classroom {
 
-class Director {
+class EpisodeBuilder {
  public:
   using Server = raft::NodeId;
   using Servers = std::vector<Server>;
 
   // REQUIRES: a lab::scripted_cluster(), and `prng` outlives this.
-  Director(const sim::WorldConfig& cluster, bool crashes, base::Prng& prng);
+  EpisodeBuilder(const sim::WorldConfig& cluster, bool crashes, base::Prng& prng);
 
   lab::Scenario scenario() const;
   Server player() const { return player_; }

@@ -1,4 +1,4 @@
-#include "classroom/game/director.h"
+#include "classroom/game/episode_builder.h"
 
 #include <algorithm>
 #include <string>
@@ -8,32 +8,32 @@
 
 namespace raftarium::classroom {
 
-Director::Director(const sim::WorldConfig& cluster, bool crashes, base::Prng& prng)
+EpisodeBuilder::EpisodeBuilder(const sim::WorldConfig& cluster, bool crashes, base::Prng& prng)
     : trial_(sim::World::create(cluster).value()),
       crashes_(crashes),
       prng_(prng),
       player_(1 + prng.below(static_cast<std::uint32_t>(cluster.members))) {}
 
-lab::Scenario Director::scenario() const {
+lab::Scenario EpisodeBuilder::scenario() const {
   lab::Scenario scenario{.cluster = world().config(), .duration_us = world().now_us()};
   for (Demonstration::Act& done : trial_.demonstration().acts)
     scenario.actions.push_back({std::move(done.command), done.at_us});
   return scenario;
 }
 
-void Director::order(const sim::Command& command) {
+void EpisodeBuilder::order(const sim::Command& command) {
   if (world().check(command) && world().in_vain(command).empty()) trial_.act(command);
 }
 
-bool Director::leads(Server server) const {
+bool EpisodeBuilder::leads(Server server) const {
   return world().member(server).running() && world().member(server).node().role() == raft::Role::Leader;
 }
 
-void Director::wait_ms(int time_ms) {
+void EpisodeBuilder::wait_ms(int time_ms) {
   trial_.run(sim::TimeUs{time_ms} * 1000, [](const sim::World& /*world*/) { return false; });
 }
 
-void Director::connect(const Servers& group) {
+void EpisodeBuilder::connect(const Servers& group) {
   sim::Command partition = act(sim::Command::Kind::Partition);
   if (!group.empty()) partition.groups.push_back(group);
   for (const Server server : world().members()) {
@@ -46,34 +46,34 @@ void Director::connect(const Servers& group) {
   order(partition.groups.size() == 1 ? act(sim::Command::Kind::HealAll) : partition);
 }
 
-void Director::reboot(Server server) {
+void EpisodeBuilder::reboot(Server server) {
   order(act(sim::Command::Kind::Crash, server));
   wait_ms(7);
   order(act(sim::Command::Kind::Restart, server));
 }
 
-void Director::lose(Server server) {
+void EpisodeBuilder::lose(Server server) {
   if (crashes_) order(act(sim::Command::Kind::Crash, server));
 }
 
-void Director::time_out(Server server) {
+void EpisodeBuilder::time_out(Server server) {
   if (leads(server)) reboot(server);
   order(act(sim::Command::Kind::Timeout, server));
 }
 
-void Director::stand(Server server) {
+void EpisodeBuilder::stand(Server server) {
   time_out(server);
   wait_ms(23);
 }
 
-void Director::elect(Server candidate, Servers voters) {
+void EpisodeBuilder::elect(Server candidate, Servers voters) {
   if (leads(candidate)) reboot(candidate);
   voters.push_back(candidate);
   connect(voters);
   for (int tries = 0; tries < 3 && !leads(candidate); ++tries) stand(candidate);
 }
 
-void Director::write(Server leader, unsigned entries) {
+void EpisodeBuilder::write(Server leader, unsigned entries) {
   for (; entries > 0 && leads(leader); --entries) {
     const auto last = [&] { return world().member(leader).storage().last_index(); };
     const raft::Index before = last();
@@ -83,7 +83,7 @@ void Director::write(Server leader, unsigned entries) {
   }
 }
 
-std::uint64_t Director::hold(Server from, Server to) {
+std::uint64_t EpisodeBuilder::hold(Server from, Server to) {
   sim::Command delay = act(sim::Command::Kind::Delay);
   delay.delay_us = 5'000'000;
   for (const auto& [id, flight] : world().flights()) {
@@ -93,14 +93,14 @@ std::uint64_t Director::hold(Server from, Server to) {
   return delay.message;
 }
 
-void Director::release(std::uint64_t message) {
+void EpisodeBuilder::release(std::uint64_t message) {
   sim::Command deliver = act(sim::Command::Kind::Deliver);
   deliver.message = message;
   order(deliver);
   wait_ms(3);
 }
 
-Director::Servers Director::others() {
+EpisodeBuilder::Servers EpisodeBuilder::others() {
   Servers all = world().members();
   std::erase(all, player_);
   base::shuffle(all, prng_);
@@ -109,7 +109,7 @@ Director::Servers Director::others() {
   return all;
 }
 
-void Director::settle(bool player_leads) {
+void EpisodeBuilder::settle(bool player_leads) {
   const Servers all = world().members();
   const auto last_of = [&](Server server) {
     const raft::Status status = world().member(server).status();
@@ -149,12 +149,12 @@ void Director::settle(bool player_leads) {
   wait_ms(27);
 }
 
-Director::Servers Director::begin_as_follower() {
+EpisodeBuilder::Servers EpisodeBuilder::begin_as_follower() {
   settle(false);
   return others();
 }
 
-Director::Servers Director::begin_as_leader() {
+EpisodeBuilder::Servers EpisodeBuilder::begin_as_leader() {
   settle(true);
   return others();
 }

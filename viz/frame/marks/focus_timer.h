@@ -1,5 +1,5 @@
 #pragma once
-// Director: shows a run to somebody who watches it in real time. It gives each focus the time to be read, keeps lost
+// FocusTimer: shows a run to somebody who watches it in real time. It gives each focus the time to be read, keeps lost
 // entries in sight, and keeps colours from flashing. Automatic speed asks it how long to wait; at a fixed speed, an
 // event waits for its caption instead, which then says how long ago it was.
 
@@ -39,7 +39,7 @@ class FlashGuard {
 };
 
 // Invariants: while the run goes forward, the focus that is shown never returns to an older event.
-class Director {
+class FocusTimer {
  public:
   // Sets the frame's focus and clock. `clock`: nullopt while paused. After a jump back, or to another branch, it starts
   // afresh. REQUIRES: the frame is that of the timeline's present moment.
