@@ -8,8 +8,8 @@
 //
 // If the cluster stays busy without a turning point, all phases get quicker.
 //
-// These phases say how fast time may go. With a FocusTimer, it also waits: no caption comes before the last one is read,
-// no term follows another within a second, and the replies that a tally counts arrive one by one.
+// These phases say how fast time may go. With a FocusTimer, it also waits: no caption comes before the last one is
+// read, no term follows another within a second, and the replies that a tally counts arrive one by one.
 
 #include <cstdint>
 #include <optional>

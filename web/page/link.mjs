@@ -1,8 +1,8 @@
 // The page's address and the tab's history. Each scenario, lesson, exercise or file that the user opens gets a
 // history entry, and so does each change of the view. Edits only update the address.
 //
-// The program reads links (viz/app/document/opener.cpp). This module only carries the assignment, the theme, presentation
-// mode and the moment from one address to the next.
+// The program reads links (viz/app/document/opener.cpp). This module only carries the assignment, the theme,
+// presentation mode and the moment from one address to the next.
 
 import { HistoryWriter } from './history_writer.mjs';
 import { keepsSessions, recall, remember, sessionIn } from './memory.mjs';

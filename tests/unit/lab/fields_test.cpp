@@ -1,5 +1,5 @@
 // The schema of scenarios agrees with the rows of sim/fields.h, the changeable rules and the bugs. With
-// RAFTARIUM_MAKE=1 the test writes missing parts into it: see CONTRIBUTING.md.
+// RAFTARIUM_MAKE=1 the test writes missing parts into it: see engine/world/README.md.
 
 #include "sim/fields.h"
 

@@ -1,6 +1,6 @@
 #pragma once
-// GameActivity: the user plays one server of the open cluster. Time stops at each of its turns (classroom/game/turn.h). The
-// server always goes on by the rules; a wrong answer is played out on a branch of its own. If it does no harm
+// GameActivity: the user plays one server of the open cluster. Time stops at each of its turns (classroom/game/turn.h).
+// The server always goes on by the rules; a wrong answer is played out on a branch of its own. If it does no harm
 // there, that branch shows another run, in which a changed rule makes the same mistake (classroom/game/mistakes.h).
 
 #include <cstdint>

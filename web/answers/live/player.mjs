@@ -1,5 +1,5 @@
-// The player of an answer, like the laboratory's (viz/app/activities/answer_activity.cpp). Where its buttons and its control lead
-// is looked up in the run's tables (course.mjs).
+// The player of an answer, like the laboratory's (viz/app/activities/answer_activity.cpp). Where its buttons and its
+// control lead is looked up in the run's tables (course.mjs).
 
 import { make, setText } from './elements.mjs';
 import { progress } from './progress.mjs';
