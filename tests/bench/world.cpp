@@ -167,6 +167,33 @@ void measure_seek(Report& report) {
                  {{"playing from the start", at_least(2), play}, kWebAssembly});
 }
 
+void measure_undo(Report& report) {
+  const std::string metric = "Undo and Redo after 500,000 events";
+  if (!report.wants(metric)) return;
+  lab::Scenario scenario;
+  scenario.duration_us = lab::kMaxDurationUs;
+  scenario.actions.push_back({.command = load(20, 100'000, 10, 500'000), .at_us = kSecond});
+  lab::Timeline timeline(scenario);
+  while (timeline.event_count() < 500'000) timeline.run_until(timeline.now_us() + kSecond);
+  const lab::TimelineState before = timeline.state();
+  CHECK(timeline.act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(1)}).ok(), "no crash");
+  timeline.run_until(timeline.now_us() + 10 * kSecond);
+  const lab::TimelineState after = timeline.state();
+  const auto undo_and_redo = [&] {
+    const double began = cpu_seconds();
+    timeline.revert(before);
+    timeline.revert(after);
+    return (cpu_seconds() - began) * 1e3;
+  };
+  const auto play = [&] {
+    const double began = cpu_seconds();
+    const lab::Timeline again(after);
+    return (cpu_seconds() - began) * 1e3;
+  };
+  report.compare({metric, "ms", lower()}, undo_and_redo,
+                 {{"playing from the start", at_least(10), play}, kWebAssembly});
+}
+
 }  // namespace
 }  // namespace raftarium::bench
 
@@ -179,5 +206,6 @@ int main(int argc, char** argv) {
   measure_copy(report);
   measure_search(report);
   measure_seek(report);
+  measure_undo(report);
   return report.finish();
 }

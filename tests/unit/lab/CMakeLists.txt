@@ -3,7 +3,7 @@ raftarium_test(
   SOURCES
     action_tracker_test.cpp causes_test.cpp did_you_mean_test.cpp export_test.cpp fields_test.cpp
     given_text_test.cpp glossary_test.cpp json_text_test.cpp kept_session_test.cpp lesson_test.cpp
-    lesson_markdown_test.cpp link_test.cpp
+    lesson_markdown_test.cpp link_test.cpp long_timeline_test.cpp
     membership_test.cpp moments_test.cpp narration_test.cpp play_test.cpp predicate_test.cpp run_test.cpp
     kept_settings_test.cpp names_test.cpp pending_triggers_test.cpp scenario_test.cpp timeline_test.cpp times_test.cpp
     comparison_test.cpp revision_test.cpp settings_test.cpp

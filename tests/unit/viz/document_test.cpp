@@ -556,6 +556,24 @@ TEST_SUITE("document") {
     }
   }
 
+  TEST_CASE("the clock stops after an hour, and what is done there is stored") {
+    lab::Scenario slow = lab::parse_scenario("slow", R"({"raftarium": 8, "title": "Slow", "duration": "1s",
+        "cluster": {"members": 1, "tick": "1s"}})")
+                             .value();
+    Laboratory user("#s=" + lab::to_link(slow).value());
+    Workbench& bench = user.screen.app().workbench();
+    bench.timeline().run_until(lab::kMaxDurationUs - 1000);
+    for (int press = 0; press < 2; ++press) {
+      user.screen.app().set_playing(true);
+      user.screen.draw(30);
+      EXPECT(bench.timeline().now_us() == lab::kMaxDurationUs);
+      EXPECT(bench.chrome().notice.starts_with("Paused: a run lasts at most one hour"));
+    }
+    user.screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(1)});
+    user.screen.draw(2);
+    EXPECT(user.screen.app().session().branches.all.front().acts.size() == 1);
+  }
+
   TEST_CASE("a link that would simulate for too long is refused") {
     Laboratory user("?scenario=new_cluster&paused");
     lab::KeptSession session = user.screen.app().session();

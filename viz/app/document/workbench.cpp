@@ -399,11 +399,18 @@ void Workbench::advance(double real_s, bool has_dialog) {
                  playback().advance(real_s * (selection().stage.is_aiming ? kSlowedForPointer : 1),
                                     &timeline(), 0, source_.focus_timer());
              forward_us > 0 && !greets_) {
+    const std::int64_t to_us =
+        std::max(timeline().now_us(), std::min(timeline().now_us() + forward_us, lab::kMaxDurationUs));
     // The cards of named moments describe a single run.
     if (view() != View::Watch && !is_led()) {
-      timeline().run_until(timeline().now_us() + forward_us, kStepsPerFrame);
+      timeline().run_until(to_us, kStepsPerFrame);
     } else {
-      activity_->play(timeline().now_us() + forward_us);
+      activity_->play(to_us);
+    }
+    if (timeline().now_us() >= lab::kMaxDurationUs) {
+      playback().pause();
+      say("Paused: a run lasts at most one hour. Go back to continue from there, or start a new run.",
+          false);
     }
   }
   if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card &&

@@ -115,7 +115,6 @@ std::vector<ActionMark> ActionLog::marks(const Scenario& scenario, const Journal
         {std::move(mark), number, result != results_.end() ? result->second.step : raft::kNoLimit});
   }
   for (const JournalItem& item : journal) {
-    if (item.time_us > kMaxDurationUs) break;
     ActionMark mark{
         {item.command, item.time_us}, item.time_us, ActionMark::State::Done, "", item.command.node};
     const Context context = contexts_.contains(item.step) ? contexts_.at(item.step) : Context{};

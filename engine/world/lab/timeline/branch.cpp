@@ -1,6 +1,7 @@
 #include "lab/timeline/branch.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace raftarium::lab {
@@ -8,6 +9,8 @@ namespace raftarium::lab {
 namespace {
 
 constexpr std::uint64_t kFirstSpacing = 128;
+// Fewer are played again, which is quick, and brings back what the other branch has forgotten of them.
+constexpr std::uint64_t kMinSharedSteps = 20'000;
 
 // Returns the first step at which two branches may differ.
 std::uint64_t parting_step(const Branch& a, const Branch& b) {
@@ -60,11 +63,12 @@ Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t mome
     if (earlier.step < item.step) child.journal.push_back(earlier);
   }
   child.inherited = child.journal.size();
-  for (const Checkpoint& checkpoint : parent.checkpoints) {
-    if (checkpoint->world().steps() <= item.step && checkpoint->world().now_us() <= item.time_us) {
-      child.checkpoints.push_back(checkpoint);
-    }
-  }
+  const auto is_past = [&](const Checkpoint& checkpoint) {
+    return checkpoint->world().steps() <= item.step && checkpoint->world().now_us() <= item.time_us;
+  };
+  std::copy_if(parent.checkpoints.begin(), parent.checkpoints.end(), std::back_inserter(child.checkpoints),
+               is_past);
+  std::copy_if(parent.recent.begin(), parent.recent.end(), std::back_inserter(child.recent), is_past);
   for (const Mark& mark : parent.marks) {
     if (mark.event <= moments_before) child.marks.push_back(mark);
   }
@@ -91,6 +95,37 @@ Branch outline_of(const Branch& branch) {
   outline.journal = branch.journal;
   outline.deleted = branch.deleted;
   return outline;
+}
+
+Branch filled_in(Branch outline, const BranchTree& tree, std::size_t most_messages) {
+  const Branch* source = nullptr;
+  const Run* start = nullptr;
+  const auto consider = [&](const Branch& other) {
+    if (other.scenario != outline.scenario) return;
+    const std::uint64_t parting = parting_step(other, outline);
+    const Run& shared = *last_checkpoint(other, [&](const sim::World& w) { return w.steps() <= parting; });
+    if (shared.world().steps() <= (start != nullptr ? start->world().steps() : kMinSharedSteps)) return;
+    source = &other;
+    start = &shared;
+  };
+  for (const Branch& other : tree.branches) consider(other);
+  consider(tree.undone);
+  Branch branch = source == nullptr
+                      ? new_branch(outline.scenario)
+                      : past_of(*source, {start->world().steps(), start->world().now_us(), {}},
+                                start->world().moments(), most_messages);
+  if (source != nullptr) branch.moments = start->moments().places();
+  branch.view = outline.view;
+  branch.fork = outline.fork;
+  branch.inherited = outline.inherited;
+  branch.journal = std::move(outline.journal);
+  return branch;
+}
+
+void set_aside(Branch branch, BranchTree& tree) {
+  if (branch.end_step <= kMinSharedSteps) return;
+  if (branch.scenario != tree.undone.scenario || parting_step(branch, tree.undone) < branch.end_step)
+    tree.undone = std::move(branch);
 }
 
 bool plays_the_same(const Branch& a, const Branch& b) {

@@ -29,6 +29,7 @@ struct Branch {
   std::vector<JournalItem> journal;     // from the start of the world
   std::vector<Checkpoint> checkpoints;  // by step; the first one is the start
   std::uint64_t spacing = 0;            // steps between checkpoints
+  std::vector<Checkpoint> recent;  // of a long branch: just before its last actions, and before its end
   std::vector<Mark> marks;
   std::vector<MomentPlace> moments;
   std::vector<StoryLine> story;
@@ -48,7 +49,21 @@ struct Branch {
 struct BranchTree {
   std::shared_ptr<const Scenario> original;
   std::vector<Branch> branches;
+  Branch
+      undone;  // the longest of those that the last calls of Timeline::revert() have replaced, or an empty one
 };
+
+// The branch's last checkpoint for which `before` holds, or else its start.
+template <class Before>
+const Checkpoint& last_checkpoint(const Branch& branch, const Before& before) {
+  const auto holds = [&](const Checkpoint& checkpoint) { return before(checkpoint->world()); };
+  const Checkpoint& regular =
+      *std::find_if(branch.checkpoints.rbegin(), branch.checkpoints.rend() - 1, holds);
+  const auto recent = std::find_if(branch.recent.rbegin(), branch.recent.rend(), holds);
+  const bool is_nearer =
+      recent != branch.recent.rend() && (*recent)->world().steps() > regular->world().steps();
+  return is_nearer ? *recent : regular;
+}
 
 // A branch on which nothing has been simulated.
 Branch new_branch(std::shared_ptr<const Scenario> scenario);
@@ -59,6 +74,10 @@ Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t mome
                std::size_t most_messages);
 // The branch without what the simulation has recorded.
 Branch outline_of(const Branch& branch);
+// Makes a branch from an outline. It is simulated as far as it shares a checkpoint with another branch of the tree.
+Branch filled_in(Branch outline, const BranchTree& tree, std::size_t most_messages);
+// Moves the branch to BranchTree::undone, unless that has all of it.
+void set_aside(Branch branch, BranchTree& tree);
 bool plays_the_same(const Branch& a, const Branch& b);
 // The branch no longer shares its past with its parent.
 void detach(BranchView& view);

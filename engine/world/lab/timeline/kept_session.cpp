@@ -23,7 +23,6 @@ json::Json acts_json(const Scenario& scenario, const Journal& acts) {
   Scenario only;
   only.cluster = scenario.cluster;
   for (const JournalItem& act : acts) {
-    if (act.time_us > kMaxDurationUs) break;  // a scenario ends there
     only.actions.push_back({act.command, act.time_us, std::nullopt, act.step});
   }
   json::Json json = json_of(only);

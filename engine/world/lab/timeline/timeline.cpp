@@ -118,7 +118,7 @@ std::span<const TimedDecision> Timeline::decisions() const {
   const std::uint64_t first = now - std::min(now, kDecisionSteps);
   const auto steps = [&] { return i.observed->run.world().steps(); };
   if (!i.observed || i.observed->branch != i.branch || steps() > now || steps() < first) {
-    const Run& start = i.checkpoint([&](const sim::World& w) { return w.steps() <= first; });
+    const Run& start = *last_checkpoint(b, [&](const sim::World& w) { return w.steps() <= first; });
     i.observed.emplace(Impl::Observed{start, i.branch});
     i.observed->run.stop_telling();
     while (steps() < first) i.observed->run.step(b.journal);
@@ -133,7 +133,7 @@ std::span<const TimedDecision> Timeline::decisions() const {
 
 Run Timeline::run_at(std::uint64_t event) const {
   Impl& i = *impl_;
-  const Run& start = i.checkpoint([&](const sim::World& w) { return w.moments() < event; });
+  const Run& start = *last_checkpoint(i.here(), [&](const sim::World& w) { return w.moments() < event; });
   const std::pair on(i.branch, i.here().edition);
   if (std::exchange(i.behind_on, on) != on || !i.behind || i.behind->world().moments() > event ||
       i.behind->world().steps() < start.world().steps())
@@ -179,6 +179,8 @@ bool Timeline::seek_place(sim::TimeUs time_us, std::optional<sim::Place> place, 
 
 base::Status Timeline::act(const sim::Command& command) {
   Impl& i = *impl_;
+  if (now_us() > kMaxDurationUs)
+    return base::Error{"A run can be saved only up to one hour. Go back to act, or start a new run."};
   const JournalItem item{i.world().steps(), i.world().now_us(), command};
   const std::uint64_t moments_before = i.world().moments();
   if (i.edition != i.here().edition) i.catch_up();
@@ -218,6 +220,8 @@ TimelineState Timeline::state() const {
 void Timeline::revert(const TimelineState& state) {
   Impl& i = *impl_;
   i.tree->original = state.tree->original;
+  for (std::size_t gone = state.tree->branches.size(); gone < i.branches.size(); ++gone)
+    set_aside(std::move(i.branches[gone]), *i.tree);
   i.branches.resize(state.tree->branches.size());
   for (i.branch = 0; i.branch < i.branches.size(); ++i.branch) {
     const Branch& wanted = state.tree->branches[i.branch];
@@ -290,7 +294,7 @@ std::vector<BranchView> Timeline::branches() const {
 
 std::size_t Timeline::bytes_in_flight() const {
   std::size_t bytes = 0;
-  for (const Branch& b : impl_->branches) bytes += in_flight_of(b.checkpoints);
+  for (const Branch& b : impl_->branches) bytes += in_flight_of(b.checkpoints) + in_flight_of(b.recent);
   return bytes;
 }
 

@@ -18,8 +18,11 @@ struct Timeline::Impl {
   static constexpr std::size_t kMaxCheckpoints = 64;
   // Steps between checkpoints. A revision is played in one go while the user waits, and may be replaced at once.
   static constexpr std::uint64_t kRevisionSpacing = 2048;
+  static constexpr std::size_t kMaxRecent = 8;
+  static constexpr std::uint64_t kRecentSpacing = 2048;
   // Worlds share nearly all of their memory, except the messages in flight in each.
-  static constexpr std::size_t kMaxBytesInFlight = 32U << 20U;
+  static constexpr std::size_t kMaxBytesInFlight = 28U << 20U;
+  static constexpr std::size_t kMaxRecentBytesInFlight = 4U << 20U;
   static constexpr std::size_t kMaxStoryLines = 20'000;
   static constexpr std::size_t kMaxMarks = 20'000;
   static constexpr std::size_t kMaxMessages = 50'000;
@@ -74,16 +77,13 @@ struct Timeline::Impl {
 
   // Makes `outline` the current branch, and plays it as far as it was simulated.
   void replay(Branch outline) {
-    Branch fresh = new_branch(outline.scenario);
-    fresh.view = outline.view;
-    fresh.fork = outline.fork;
-    fresh.inherited = outline.inherited;
-    fresh.journal = std::move(outline.journal);
+    const Position end{outline.end_step, outline.view.end_us};
+    Branch fresh = filled_in(std::move(outline), *tree, kMaxMessages);
     fresh.edition = edition = here().edition + 1;
-    here() = std::move(fresh);
+    set_aside(std::exchange(here(), std::move(fresh)), *tree);
     forget_caches();
-    seek_step({outline.end_step, outline.view.end_us});
-    here().view.end_us = outline.view.end_us;
+    seek_step(end);
+    here().view.end_us = end.time_us;
   }
 
   // Call this when a branch's past has changed.
@@ -129,6 +129,18 @@ struct Timeline::Impl {
       if (b.checkpoints.size() > kMaxCheckpoints) thin(b);
       while (b.checkpoints.size() > 2 && in_flight_of(b.checkpoints) > kMaxBytesInFlight) thin(b);
     }
+    if (b.spacing > kRecentSpacing && world().steps() % kRecentSpacing == 0) note_recent(b);
+  }
+
+  // Undo, a step back and a new branch mostly begin near the end or near an action, however far apart the regular
+  // checkpoints are.
+  void note_recent(Branch& b) const {
+    const bool precedes_action = !b.recent.empty() && !b.journal.empty() &&
+                                 b.journal.back().step >= b.recent.back()->world().steps();
+    if (!b.recent.empty() && !precedes_action) b.recent.pop_back();
+    b.recent.push_back(std::make_shared<const Run>(run));
+    while (b.recent.size() > kMaxRecent || in_flight_of(b.recent) > kMaxRecentBytesInFlight)
+      b.recent.erase(b.recent.begin());
   }
 
   // Records the waits that are new on this branch. They are recorded as they come due, because no event may follow.
@@ -174,18 +186,9 @@ struct Timeline::Impl {
     if (world().steps() == b.end_step) b.view.end_us = std::max(b.view.end_us, world().now_us());
   }
 
-  // The last checkpoint for which `before` holds, or else the start.
-  template <class Before>
-  const Run& checkpoint(const Before& before) const {
-    const Branch& b = here();
-    std::size_t at = b.checkpoints.size() - 1;
-    while (at > 0 && !before(b.checkpoints[at]->world())) --at;
-    return *b.checkpoints[at];
-  }
-
   template <class Before>
   void load(const Before& before) {
-    run = checkpoint(before);
+    run = *last_checkpoint(here(), before);
     edition = here().edition;
   }
 

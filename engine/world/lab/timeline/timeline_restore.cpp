@@ -15,13 +15,8 @@ KeptBranches Timeline::kept() const {
     if (b.deleted) continue;
     KeptBranches::Branch one{b.view.id, place[b.view.parent], b.view.name,
                              {},        b.view.end_us,        b.view.end_event};
-    for (std::size_t k = i.first_own(b); k < b.journal.size(); ++k) {
-      if (b.journal[k].time_us <= kMaxDurationUs) one.acts.push_back(b.journal[k]);
-    }
+    one.acts.assign(b.journal.begin() + static_cast<std::ptrdiff_t>(i.first_own(b)), b.journal.end());
     if (b.view.revised) one.scenario = *b.scenario;
-    place[b.view.id] = one.parent;
-    if (b.view.id != 0 && !b.view.revised && one.acts.empty())
-      continue;  // it begins after the last time that can be kept
     place[b.view.id] = kept.all.size();
     kept.all.push_back(std::move(one));
   }
