@@ -211,6 +211,16 @@ def busy_link(programs, folder, seconds):
     return link
 
 
+def test_a_speed_does_not_cancel_the_way_to_the_end_of_a_recording(open_window, tmp_path):
+    recording = tmp_path / "long.json"
+    recording.write_text(json.dumps({
+        "raftarium": 8, "title": "Long", "duration": "3599s",
+        "cluster": {"members": 3, "dialect": "paper", "election_timeout": "3s", "heartbeat": "1s", "tick": "100ms"},
+        "recording": {"at": "3599s", "digest": "b3e04f8b2ea0e430", "events": 17984}}))
+    desktop = open_window(recording, "--speed", "10")
+    desktop.until("its end", lambda s: s["frame"]["time_us"] >= 3_599_000_000)
+
+
 def test_responds_while_a_long_link_opens(open_window, programs, tmp_path):
     def notice(words):
         return desktop.until(words, lambda s: words in s["view"]["notice"])

@@ -72,8 +72,8 @@ class Desktop {
     if (options_.nonstop) app_.set_nonstop();
     if (options_.present) app_.present();
     if (options_.paused && !app_.is_led()) app_.set_playing(false);
+    if (options_.speed > 0) app_.workbench().playback().set_speed(nearest_speed(options_.speed));
     if (at_us > 0) app_.seek(at_us);
-    if (options_.speed > 0) app_.steer(cmd::SetSpeed{nearest_speed(options_.speed)});
     return {};
   }
 
