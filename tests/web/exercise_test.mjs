@@ -135,6 +135,14 @@ test('a browser that forgets its storage says so with the first work, and offers
   await page.until('the hand-in', ({ regions }) => regions.hand_in);
 });
 
+test('it also says so with the first turn', async ({ context, origin, lab }) => {
+  const watched = await context();
+  await watched.context.addInitScript(() => Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer' }));
+  const page = await lab(watched, origin, '?answer=invent-commit&moves=');
+  await page.click('card.show');
+  await page.page.getByRole('alert').getByText('after seven days').waitFor();
+});
+
 test('several tasks are opened at once, and a link inside a text', async ({ open }) => {
   const lab = await open('?scenario=first_election&v=8&t=600000&paused');
   await drop(lab, [

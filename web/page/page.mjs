@@ -86,7 +86,7 @@ async function run() {
       });
     }
     toldUnkept = obstacle !== '';
-    if (obstacle.endsWith('full') || name.startsWith('work of ')) warn(obstacle || threat());
+    if (obstacle.endsWith('full') || /^(work|turns) of /.test(name)) warn(obstacle || threat());
   };
   // manual.mjs adds this link to a page that has the manual beside it.
   const manual = document.querySelector('link[rel=help]')?.getAttribute('href');
