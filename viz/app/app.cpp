@@ -24,6 +24,7 @@ App::App(Host host) : host_(std::move(host)), ui_(load_fonts()) {
   bench_.selection().all_controls = host_.kept && host_.kept(kControlsKey) == "all";
   ui_.open_manual = host_.open_manual;
   ui_.open_url = host_.open_url;
+  work_.load();
 }
 
 void App::close() {

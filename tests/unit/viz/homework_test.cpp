@@ -6,6 +6,7 @@
 
 #include "asker.h"
 #include "base/text.h"
+#include "classroom/catalog/course.h"
 #include "classroom/catalog/own_tasks.h"
 #include "classroom/open_board/puzzle.h"
 #include "gradebook/grade_table.h"
@@ -137,8 +138,6 @@ TEST_SUITE("homework") {
       student.go("?answer=" + round.name);
       play_on(student);
     }
-    student.go("?answer=" + rounds[1].name);
-    make_moves(student, solution_of(rounds[1]));
     student.go(kStory + kPoints);
     student.app().steer(cmd::SetStudent{"ada"});
     student.draw(3);
@@ -159,6 +158,69 @@ TEST_SUITE("homework") {
     student.draw(3);
     const RoundProgress bens = student.app().workbench().chrome().rounds.at(classroom::kStoryTask);
     EXPECT((bens.done == 0 && !bens.has_work));
+  }
+
+  TEST_CASE("Show me costs a turn's point only if the screen has warned of that") {
+    const AssignedRound round = story().front();
+    const std::string in_assignment =
+        "?lesson=chapter:invent_raft&set=chapter:invent_raft&answer=" + round.name;
+    for (const std::string& shown_at : {"?answer=" + round.name, in_assignment, in_assignment + kPoints}) {
+      INFO(shown_at);
+      StudentDevice device;
+      device.store["student"] = "ada";
+      {
+        Asker student(shown_at, {1280, 800}, device.host());
+        play_on(student);
+      }
+      Asker student(in_assignment + kPoints, {1280, 800}, device.host());
+      make_moves(student, solution_of(round));
+      student.go(kStory + kPoints);
+      EXPECT(device.submission(student).turns.at(0).is_own_attack() == !shown_at.ends_with(kPoints));
+    }
+  }
+
+  TEST_CASE("a round starts anew for the next student") {
+    const AssignedRound round = story().front();
+    for (const bool has_won : {false, true}) {
+      StudentDevice device;
+      device.store["student"] = "ada";
+      Asker student("?lesson=chapter:invent_raft&set=chapter:invent_raft&answer=" + round.name + kPoints,
+                    {1280, 800}, device.host());
+      has_won ? make_moves(student, solution_of(round)) : play_on(student);
+      student.app().steer(cmd::SetStudent{"ben"});
+      student.draw(3);
+      EXPECT_FALSE(mentions(student.app().link_to_task(false), "moves="));
+      make_moves(student, solution_of(round));
+      student.go(kStory + kPoints);
+      const classroom::Submission work = device.submission(student);
+      EXPECT((work.student == "ben" && work.turns.at(0).is_own_attack()));
+    }
+  }
+
+  TEST_CASE("the record is there whatever the first link opens") {
+    const std::string finished = "answer:" + story().front().name;
+    for (const char* link : {"?scenario=split_brain", "?scenario=new_cluster&paused", "?gallery"}) {
+      StudentDevice device;
+      device.store["student"] = "ada";
+      device.store["read by ada"] = finished;
+      Asker student(link, {1280, 800}, device.host());
+      EXPECT_MESSAGE(student.app().workbench().chrome().is_done(finished), link);
+    }
+  }
+
+  TEST_CASE("a repair is not right at the first try after a wrong one in an earlier visit") {
+    const AssignedRound round = story().front();
+    for (const bool errs : {false, true}) {
+      StudentDevice device;
+      Asker student("?answer=" + round.name, {1280, 800}, device.host());
+      play_on(student);
+      if (errs) choose_repair(student, wrong_option_of(round));
+      student.go("?answer=" + round.name);
+      play_on(student);
+      choose_repair(student, *round.answer->run->right_option());
+      EXPECT(student.app().workbench().chrome().is_done(classroom::key_of_first_try(*round.answer)) ==
+             !errs);
+    }
   }
 
   TEST_CASE("a teacher's own turn is stored, ticks its chapter, and is graded with the link") {

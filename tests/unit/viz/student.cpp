@@ -20,8 +20,11 @@ Host StudentDevice::host() {
 }
 
 void StudentDevice::open(Screen& screen, const std::string& address, const std::string& id) {
-  if (!id.empty()) store["student"] = id;
   store["visit for nobody"] = "yes";
+  if (!id.empty()) {
+    screen.app().steer(cmd::SetStudent{id});
+    screen.draw();
+  }
   screen.app().ui().set_reads(true);
   REQUIRE(screen.app().open_link(address).ok());
   screen.draw(3);

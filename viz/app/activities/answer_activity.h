@@ -44,6 +44,7 @@ class AnswerActivity final : public StepPlayer {
       override;  // a position of the switch or the slider, a button of a question, or a switch of the open board
   void start_over() override;
   void give_up() override;
+  void student_changed() override;
   void show_solution() override;
   bool takes_command(const sim::Command& command) override;
   void acted(const sim::Command& command, bool on_new_branch) override;
@@ -123,6 +124,7 @@ class AnswerActivity final : public StepPlayer {
   void show_promise();
 
   StudentWork& work_;
+  std::string student_ = work_.student();  // whose round this is
   const Host& host_;
   AnswerCard card_;
   std::optional<Opening> opening_;

@@ -122,6 +122,14 @@ void AnswerActivity::start_over() {
   go_to_moves(std::move(to), {}, SIZE_MAX);
 }
 
+// Work without an ID goes to whoever enters one. Otherwise the moves on the screen are another student's.
+void AnswerActivity::student_changed() {
+  const std::string before = std::exchange(student_, work_.student());
+  if (before.empty() || before == student_ || !is_round()) return;
+  hints_seen_ = 0;
+  go(classroom::AnswerPosition{spec().usual}, Arrival::AtOnce);
+}
+
 void AnswerActivity::give_up() {
   if (!is_open_board()) return;
   if (card_.is_built_in()) work_.note_followed(item().key());
@@ -197,9 +205,14 @@ void AnswerActivity::choose_option(std::size_t number) {
     return go(std::move(to), Arrival::AtOnce);
   }
   if (position().tried.empty()) work_.note_repair(card_, spec().variants[variant].name);
+  const std::string first = work_.turn_of(card_).first_repair;
+  const bool has_erred_before =
+      std::any_of(spec().variants.begin(), spec().variants.end(), [&](const lab::AnswerVariant& one) {
+        return !first.empty() && one.name == first && one.adds.empty() && !one.is_partly_right;
+      });
   // A reader who returns to a round knows its answer.
   const auto is_mistake = [&](std::size_t tried) { return !spec().variants[tried].is_partly_right; };
-  if (!spec().variants[variant].adds.empty() &&
+  if (!spec().variants[variant].adds.empty() && !has_erred_before &&
       std::none_of(position().tried.begin(), position().tried.end(), is_mistake) && card_.is_built_in() &&
       !bench().chrome().is_done(item().key()))
     work_.note_followed(classroom::key_of_first_try(*card_.answer));

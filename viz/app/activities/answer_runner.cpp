@@ -34,7 +34,6 @@ base::Status AnswerRunner::play(const AnswerCard& card) {
     std::int64_t left = bench_.loader().events_per_part();
     if (opening->advance(left) && !opening->result().played) return opening->result().played.error();
   }
-  work_.recall();
   sessions_.leave();
   sessions_.set_place({});
   if (card.reading == nullptr && card.chapter == &classroom::invent_raft()) work_.set_follows_path(true);

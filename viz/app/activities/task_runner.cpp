@@ -41,7 +41,6 @@ TaskRunner::TaskRunner(const Host& host, Workbench& bench, SessionManager& sessi
 }
 
 void TaskRunner::welcome(bool waits) {
-  work_.recall();
   sessions_.leave();
   bench_.begin(std::make_unique<WelcomeActivity>(bench_, waits));
 }
@@ -150,7 +149,6 @@ base::Status TaskRunner::open_exercise(const std::string& name, bool anew) {
 
 // A student who has worked on the exercise at an earlier scenario version stays with it, so that their answers count.
 classroom::Exercise TaskRunner::as_begun(const classroom::Exercise& exercise) {
-  work_.recall();
   const classroom::SubmittedWork* before = work_.find(exercise.name);
   if (before == nullptr || before->revision == exercise.revision ||
       catalog_.imported().find(exercise.name) != nullptr)
@@ -163,7 +161,6 @@ classroom::Exercise TaskRunner::as_begun(const classroom::Exercise& exercise) {
 
 void TaskRunner::start_exercise(const classroom::Exercise& exercise, bool stays, bool anew,
                                 std::uint32_t round) {
-  work_.recall();
   classroom::Work from = exercise.has_rounds() ? work_.next_attempt(exercise) : classroom::Work();
   if (from.round < round) from = {"", std::nullopt, "", round};
   sessions_.leave();
@@ -222,7 +219,6 @@ base::Status TaskRunner::play_as(raft::NodeId server, const sim::WorldConfig& cl
 }
 
 bool TaskRunner::reopen_exercise(const std::string& name, const lab::Scenario& scenario) {
-  work_.recall();
   const auto known = find_exercise(catalog_.imported(), name);
   if (!known) return false;
   const auto starts = [&](const classroom::Exercise& exercise) {

@@ -137,16 +137,12 @@ HistoryEntry::Outcome Opener::visit(const HistoryEntry& entry) {
   if (entry.lost_session && !has_work)
     note(base::Error{"This session is no longer stored: a device keeps the last twelve"});
   const bool is_bare = content.kind == Kind::Unknown && !entry.has_file && !links_dialog(parts);
-  const auto has_progress = [&] {
-    work_.recall();
-    return !chrome_.followed.empty();
-  };
   HistoryEntry::Outcome outcome = HistoryEntry::Outcome::Opened;
   if (entry.session && resume(*entry.session)) {
     outcome = HistoryEntry::Outcome::Resumed;
     if (parts.has("present")) bench_.selection().presenting = true;
     if (parts.has("answer")) note(answers_.show(parts.value("answer")));
-  } else if (is_bare && (entry.welcomes || (entry.link.empty() && has_progress())) &&
+  } else if (is_bare && (entry.welcomes || (entry.link.empty() && !chrome_.followed.empty())) &&
              !has_any_part(parts, {"set", "t", "paused", "nonstop", "grade", "task"})) {
     outcome = HistoryEntry::Outcome::Welcomed;
     set_modes(parts);
@@ -198,7 +194,6 @@ void Opener::set_modes(const LinkParts& parts) {
 void Opener::open_dialog_link(const std::string& link) {
   const LinkParts parts = parts_of_link(link);
   if (parts.has("course")) {
-    work_.recall();
     bench_.selection().wanted_popup = "course";
   } else if (bench_.has_cluster()) {
     parts.has("gallery") ? bench_.open_popup("gallery") : look_as(parts.query);
@@ -434,7 +429,6 @@ base::Status Opener::open_exercise_text(const std::string& name, const std::stri
 
 base::Status Opener::open_task_set(const std::string& link) {
   catalog_.refresh();
-  work_.recall();
   const std::vector<std::string> names = classroom::names_in_set(link);
   if (std::any_of(names.begin(), names.end(), classroom::names_reading)) catalog_.add_readings();
   std::vector<std::string> known;

@@ -15,6 +15,9 @@ namespace {
 // Stored apart from the exercises, because earlier releases refuse a submission with turns.
 std::string turns_by(const std::string& student) { return "turns of " + student; }
 
+// Among what a student has finished: Show me was pressed in this round, although a point was at stake.
+std::string key_of_forfeit(const std::string& round) { return "forfeit:" + round; }
+
 std::string key_of_story_round(const lab::Answer& round) {
   return classroom::CourseItem{classroom::CourseItem::Kind::Answer, round.id}.key();
 }
@@ -108,7 +111,7 @@ const char* StudentWork::stake_in(const AnswerCard& card) const {
     return nullptr;
   const classroom::SubmittedTurn* turn = find_turn(key_of(card));
   return turn != nullptr && turn->is_own_attack() ? "You have this turn's point."
-         : turn != nullptr && turn->was_shown
+         : has_read(key_of_forfeit(key_of(card)))
              ? "After Show me, this turn earns no point."
              : "A win earns a point, with hints too, but not after Show me.";
 }
@@ -117,8 +120,9 @@ void StudentWork::note_attack(const AnswerCard& card, const lab::Moves& winning,
   if (!card.answer->run->has_choice) return;
   classroom::SubmittedTurn turn = turn_of(card);
   if (was_shown && turn.is_own_attack()) return;
+  if (was_shown && stake_in(card) != nullptr) note_followed(key_of_forfeit(turn.round));
   turn.moves = winning;
-  turn.was_shown = turn.was_shown || was_shown;
+  turn.was_shown = was_shown || has_read(key_of_forfeit(turn.round));
   store_turn(std::move(turn));
 }
 

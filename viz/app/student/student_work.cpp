@@ -58,20 +58,16 @@ void StudentWork::note_tried() {
     chrome_.tried.push_back(listed_as(one.exercise));
 }
 
-void StudentWork::recall() {
-  if (std::exchange(recalled_, true)) return;
-  if (host_.kept) {
-    work_.student = host_.kept(kStudent);
-    for_nobody_ = !host_.kept(kForNobody).empty();
-  }
+void StudentWork::load() {
+  if (host_.kept) work_.student = host_.kept(kStudent);
   catch_up();
 }
 
 void StudentWork::catch_up() {
-  if (!recalled_) return recall();
   chrome_.student = work_.student;
   recall_reading();
   if (!host_.kept) return;
+  for_nobody_ = for_nobody_ || !host_.kept(kForNobody).empty();
   if (const std::string follows = host_.kept(kFollowsPath); !follows.empty())
     chrome_.follows_path = follows == "1";
   const std::string work = host_.kept(work_of(work_.student));

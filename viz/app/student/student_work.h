@@ -24,8 +24,8 @@ class StudentWork {
   StudentWork(const Host& host, const ImportedTasks& imported, Chrome& chrome)
       : host_(host), imported_(imported), chrome_(chrome) {}
 
-  // Reads what is stored, the first time only.
-  void recall();
+  // Reads what is stored. Call it once, before all others.
+  void load();
   // Reads again what other windows may have added.
   void catch_up();
 
@@ -47,9 +47,11 @@ class StudentWork {
   void note_followed(const std::string& lesson);  // the user has reached its end
   void set_follows_path(bool follows);            // until the tab or the window is closed
 
-  // The student's work in the round of `card`. An attack that the student has found stays theirs after a later Show me.
+  // The student's work in the round of `card`: as stored, or a new one.
+  classroom::SubmittedTurn turn_of(const AnswerCard& card);
   // A sentence about the point for this round's turn, or null if no assignment gives one.
   const char* stake_in(const AnswerCard& card) const;
+  // A Show me costs the point only if stake_in() has warned of that, and the student has not won before.
   void note_attack(const AnswerCard& card, const lab::Moves& winning, bool was_shown);
   void note_repair(const AnswerCard& card, const std::string& option);  // only the first one is stored
   void note_solved(const AnswerCard& card);
@@ -77,7 +79,6 @@ class StudentWork {
   std::string key_of(const AnswerCard& card) const;  // empty if its chapter is no longer imported
   bool has_read(const std::string& key) const;
   const classroom::SubmittedTurn* find_turn(const std::string& key) const;
-  classroom::SubmittedTurn turn_of(const AnswerCard& card);  // as stored, or a new one
   void store_turn(classroom::SubmittedTurn turn);
   void store_turns(const std::string& student) const;
   // Reads turns_, and brings Chrome::rounds and the ticks of those tasks up to date.
@@ -96,7 +97,6 @@ class StudentWork {
   std::vector<classroom::SubmittedTurn> turns_;  // of all tasks, the oldest first
   mutable std::map<std::string, std::vector<StoredRound>>
       rounds_;  // cache for rounds_of(), by progress_key()
-  bool recalled_ = false;
   bool for_nobody_ = false;
 };
 

@@ -25,7 +25,6 @@ void SubmissionDesk::ask_for_id(const std::string& exercise) {
 }
 
 bool SubmissionDesk::asks_for_id_first(const std::string& exercise, bool anonymous) {
-  work_.recall();
   if (anonymous) work_.stay_anonymous();
   const std::optional<TaskSet>& set = bench_.chrome().set;
   if (!set || set->place(exercise) == 0 || work_.has_chosen_student()) return false;
