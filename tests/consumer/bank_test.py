@@ -286,6 +286,8 @@ def test_a_new_cluster_ignores_a_forgotten_member(unstarted, number):
     bank.deposit_until(5)
     bank.kill(1)
     shutil.rmtree(bank.folder / "1")
+    if number == bank.number:  # a sole founder would take a leader's heartbeat as proof that it is a replacement
+        assert eventually(lambda: bank.ask(2, "status").startswith("leader 0"))
     bank.number = number
     bank.start(1, new=True, founders=(1,))
     assert eventually(lambda: f"from {bank.address(2)}, because it is from a member of another" in bank.errors(1))
