@@ -49,8 +49,8 @@ struct Branch {
 struct BranchTree {
   std::shared_ptr<const Scenario> original;
   std::vector<Branch> branches;
-  Branch
-      undone;  // the longest of those that the last calls of Timeline::revert() have replaced, or an empty one
+  // The last long branch that Undo or an edit has replaced, so that Redo need not play it again. May be empty.
+  Branch undone;
 };
 
 // The branch's last checkpoint for which `before` holds, or else its start.
