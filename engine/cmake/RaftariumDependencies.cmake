@@ -1,5 +1,5 @@
-# Header-only libraries from the system: nlohmann_json, CLI11, pcg, Asio, doctest. Natively the compiler finds
-# them by itself. em++ and MinGW must not see /usr/include, whose C library is another one, so they reach them
+# Header-only libraries from the system: nlohmann_json, UTF8-CPP, CLI11, pcg, Asio, doctest. Natively the compiler
+# finds them by itself. em++ and MinGW must not see /usr/include, whose C library is another one, so they reach them
 # through a folder of links in the build tree.
 
 include_guard(GLOBAL)
@@ -29,6 +29,7 @@ if(NOT RAFTARIUM_LAB)
   return()
 endif()
 _raftarium_headers(nlohmann-json3-dev nlohmann/json.hpp nlohmann)
+_raftarium_headers(libutfcpp-dev utf8/unchecked.h utf8)
 _raftarium_headers(libcli11-dev CLI/CLI.hpp CLI)
 if(RAFTARIUM_HAS_PROCESSES)
   _raftarium_headers(libasio-dev asio.hpp)

@@ -33,6 +33,7 @@ function(raftarium_write_licences form file)
   _raftarium_licence(Snowball      IN ${all}       SOURCES snowball COPYING)
   _raftarium_licence(zlib          IN page windows autograder SOURCES zlib LICENSE DEBIAN zlib1g)
   _raftarium_licence(nlohmann/json IN ${all}       DEBIAN nlohmann-json3-dev ELSEWHERE json-devel nlohmann-json)
+  _raftarium_licence(UTF8-CPP      IN ${all}       DEBIAN libutfcpp-dev)
   _raftarium_licence(PCG           IN ${all}       DEBIAN libpcg-cpp-dev)
   _raftarium_licence(Inter         IN ${screens}   DEBIAN fonts-inter)
   # Debian's text names only the Apache License. The notice has what the font file says.

@@ -35,6 +35,8 @@ set(RAFTARIUM_PIN_fonts-jetbrains-mono f/fonts-jetbrains-mono/fonts-jetbrains-mo
   516b8e3bacc9a30cf615543fa1fdaf0c5312284f2c4459b7838fd008fd9936bc 82f4fe82ca56306608282d53a9f977efb57dbc3b)
 set(RAFTARIUM_PIN_libpcg-cpp-dev p/pcg-cpp/libpcg-cpp-dev_0.98.1-2_all.deb
   62d7d8fc0defa91beb48dfbd469e6e4b120816f0beb82e69a6c2dbac3153b410 e8e3cd13d1e8ba687be36ab58163cde52c083e33)
+set(RAFTARIUM_PIN_libutfcpp-dev u/utfcpp/libutfcpp-dev_3.2.3-1_amd64.deb
+  4efe072571dfce7855f9aacce168ce4886f5af192a7294ca258b1ebf7ac4e71f d0ec6a24a9ff571a45ac3fee20ac601a0441b316)
 
 # The commit of etcd-io/raft (v3.7.0) whose transcripts .github/workflows/test.yml plays.
 set(RAFTARIUM_ETCD_RAFT b867cf13f6bc0dae21204302df97bc2355c3af55)

@@ -4,7 +4,7 @@
 
 # By Debian's names. "a|b" means the first one that exists; "a|" is optional.
 packages_common="cmake ninja-build nlohmann-json3-dev libcli11-dev libpcg-cpp-dev fonts-inter fonts-jetbrains-mono
-  ca-certificates git"
+  libutfcpp-dev ca-certificates git"
 packages_native="$packages_common g++ libasio-dev zlib1g-dev libmd4c-dev doctest-dev libglfw3-dev libgl1-mesa-dev
   libegl-dev libpng-dev libcgif-dev libdbus-1-dev libfontconfig-dev libfreetype-dev pkg-config python3"
 # gcc and libc6-dev compile Snowball's compiler, which runs during the build.
@@ -48,6 +48,7 @@ other_names="
   mingw-w64-x86-64-dev        mingw64-winpthreads-static   -                   -
   ninja-build                 ninja-build                  ninja               ninja
   nlohmann-json3-dev          json-devel                   nlohmann-json       nlohmann-json
+  libutfcpp-dev               -                            -                   -
   libcli11-dev                cli11-devel                  cli11               cli11
   libpcg-cpp-dev              -                            -                   -
   zlib1g-dev                  zlib-devel                   zlib                -

@@ -25,13 +25,9 @@ void check_round_trip(const lab::Scenario& scenario) {
         ", twice: ", lab::to_json(*again, false));
 }
 
-// No field accepts a fraction or a number beyond 64 bits, so our reader rounds these less carefully (json_tokens.cpp).
+// Our reader keeps 1.5e3 as an integer.
 bool means_the_same(const nlohmann::json& ours, const nlohmann::json& other) {
-  if (ours.is_number_float() && other.is_number()) {
-    const double exact = other.get<double>();
-    return std::abs(ours.get<double>() - exact) <=
-           1e-13 * std::abs(exact) + std::numeric_limits<double>::min();
-  }
+  if (ours.is_number() && other.is_number()) return ours.get<double>() == other.get<double>();
   if (!ours.is_structured()) return ours == other;
   if (ours.type() != other.type() || ours.size() != other.size()) return false;
   for (auto one = ours.begin(), twin = other.begin(); one != ours.end(); ++one, ++twin) {
@@ -45,7 +41,7 @@ bool means_the_same(const nlohmann::json& ours, const nlohmann::json& other) {
 void check_json(std::string_view bytes) {
   const auto given = json::GivenText::decode("fuzz.json", bytes, json::kMaxJsonBytes);
   if (!given || given->text().find('\0') != std::string::npos) return;  // the other reader stops there
-  const auto parsed = json::JsonText::parse("fuzz.json", bytes);
+  const auto parsed = json::JsonText::read("fuzz.json", bytes);
   const auto other = nlohmann::json::parse(given->text(), nullptr, false);
   if (parsed.ok()) {
     CHECK(means_the_same(parsed->root(), other), given->text());

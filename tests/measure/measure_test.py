@@ -190,9 +190,9 @@ def test_ctrl_c_does_not_wait_for_a_long_run(call, cli):
     assert interrupted(cli, line) == "" and not list(pathlib.Path().glob("*.csv"))
 
 
-@pytest.mark.parametrize("text, name", [("experiment: 1\nquestion: failover\n", "YAML"), ("runs = 5\n", "TOML")])
-def test_other_formats_are_named(call, text, name):
-    call.refused(["measure", write("experiment.txt", text)], f"experiment.txt:1:1: expected JSON, got {name}")
+@pytest.mark.parametrize("text", ["experiment: 1\nquestion: failover\n", "runs = 5\n"])
+def test_other_formats_are_refused(call, text):
+    call.refused(["measure", write("experiment.txt", text)], "experiment.txt:1:1: expected JSON, which begins with")
 
 
 def test_jobs_fit_a_memory_limit(call):

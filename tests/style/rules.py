@@ -93,6 +93,7 @@ LIBRARIES = {
     "nlohmann/": ("engine/world/json/", "engine/world/lab/", "engine/world/hunt/", "engine/world/classroom/",
                   "engine/world/measure/", "engine/world/tables/", "engine/tools/logs/", "engine/tools/gradebook/",
                   "engine/tools/cli/", "tests/", "assets/kit/"),
+    "utf8/": ("engine/world/json/decoding.cpp",),
     "CLI/": ("engine/tools/cli/",) + MAINS,
     "imgui": ("viz/", "web/", "tests/unit/viz/", "tests/bench/viz.cpp"),
     "asio/": ("engine/tools/cluster/", "tests/unit/cluster/"),

@@ -23,7 +23,7 @@
 #include "hunt/random_runs/shorten.h"
 #include "json/did_you_mean.h"
 #include "json/given_file.h"
-#include "json/json_reader.h"
+#include "json/limits.h"
 #include "lab/telling/rulebook.h"
 #include "logs/why/wording.h"
 #include "platform/console.h"

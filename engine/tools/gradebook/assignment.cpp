@@ -11,7 +11,7 @@
 #include "embedded/lesson_list.h"
 #include "gradebook/grade.h"
 #include "json/given_text.h"
-#include "json/json_reader.h"
+#include "json/limits.h"
 
 namespace raftarium::gradebook {
 

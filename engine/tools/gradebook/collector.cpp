@@ -12,7 +12,7 @@
 #include "classroom/submissions/submission.h"
 #include "formats/mail.h"
 #include "gradebook/documents.h"
-#include "json/json_reader.h"
+#include "json/limits.h"
 
 namespace raftarium::gradebook {
 

@@ -7,6 +7,7 @@
 #include "base/escape.h"
 #include "base/strings.h"
 #include "formats/csv.h"
+#include "json/decoding.h"
 #include "json/given_text.h"
 
 namespace raftarium::gradebook {
@@ -16,12 +17,6 @@ namespace {
 constexpr std::size_t kMostBytes = 16U << 20U;
 
 constexpr std::size_t kMaxCells = 2'000'000;
-
-// True for the marks of UTF-8 and of both forms of UTF-16.
-bool begins_with_mark(std::string_view bytes) {
-  return bytes.substr(0, 3) == base::kByteOrderMark || bytes.substr(0, 2) == "\xff\xfe" ||
-         bytes.substr(0, 2) == "\xfe\xff";
-}
 
 // The first word that no Western European language has, if the bytes are Windows-1252: it has no plain letter, three
 // accents in a row, or a symbol or an opening quote between its letters. Other code pages give such words.
@@ -75,10 +70,9 @@ std::optional<std::string> from_windows_1252(std::string_view bytes) {
   // The bytes 0x80 to 0x9f. All others are their own code points.
   constexpr std::u16string_view kSpecial = u"€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
   static_assert(kSpecial.size() == 0x20);
-  if (begins_with_mark(bytes) || bytes.find('\0') != bytes.npos) return std::nullopt;
-  std::size_t valid = 0;
-  while (const std::size_t length = base::character_at(bytes, valid).bytes) valid += length;
-  if (valid == bytes.size()) return std::nullopt;
+  if (json::encoding_of(bytes).has_mark || bytes.find('\0') != bytes.npos ||
+      json::decode(bytes, {}).bytes == bytes.size())
+    return std::nullopt;
   std::string text;
   for (const char c : bytes) {
     const auto byte = static_cast<unsigned char>(c);
@@ -135,7 +129,7 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
   return Table{std::move(rows.front()),
                {rows.begin() + 1, rows.end()},
                separator,
-               begins_with_mark(bytes) || converted.has_value(),
+               json::encoding_of(bytes).has_mark || converted.has_value(),
                converted.has_value()};
 }
 

@@ -14,7 +14,8 @@
 #include "formats/mail.h"
 #include "formats/quoted_printable.h"
 #include "gradebook/csv.h"
-#include "json/json_reader.h"
+#include "json/given_text.h"
+#include "json/limits.h"
 #include "lab/scenario/link.h"
 
 namespace raftarium::gradebook {

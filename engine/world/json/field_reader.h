@@ -25,7 +25,7 @@ std::string kind_of(const Json& value);
 
 class FieldReader {
  public:
-  explicit FieldReader(const JsonText& text) : text_(text), mistakes_(text.mistakes()) {}
+  explicit FieldReader(const JsonText& text) : text_(text) {}
 
   // The number of mistakes so far. If it did not grow while a part was read, that part is valid.
   std::size_t complaints() const { return mistakes_.count(); }

@@ -8,7 +8,8 @@
 #include <system_error>
 
 #include "base/encoding.h"
-#include "json/json_reader.h"
+#include "json/given_text.h"
+#include "json/limits.h"
 
 namespace raftarium::json {
 

@@ -7,8 +7,9 @@
 
 #include "base/encoding.h"
 #include "base/strings.h"
+#include "base/text.h"
+#include "json/decoding.h"
 #include "json/json_cursor.h"
-#include "json/other_formats.h"
 
 namespace raftarium::json {
 
@@ -16,33 +17,20 @@ namespace {
 
 using std::string_view_literals::operator""sv;
 
-// The size of a code unit in bytes, and its byte order.
-struct Encoding {
-  std::size_t unit = 1;
-  bool big_endian = false;
-  std::size_t mark = 0;  // bytes of the byte order mark
-  const char* name = "UTF-8";
+struct Signature {
+  std::string_view begins;
+  const char* format;  // with advice, if there is any
 };
-
-// JSON and Markdown begin with an ASCII character, so without a mark the position of the zeros tells the encoding (RFC
-// 4627 §3). Longer marks come first, because UTF-32's begins like UTF-16's.
-Encoding encoding_of(std::string_view bytes) {
-  static constexpr std::array<std::pair<std::string_view, Encoding>, 5> kMarks{
-      {{"\xff\xfe\0\0"sv, {4, false, 4, "UTF-32"}},
-       {"\0\0\xfe\xff"sv, {4, true, 4, "UTF-32"}},
-       {"\xff\xfe"sv, {2, false, 2, "UTF-16"}},
-       {"\xfe\xff"sv, {2, true, 2, "UTF-16"}},
-       {"\xef\xbb\xbf"sv, {1, false, 3, "UTF-8"}}}};
-  for (const auto& [mark, encoding] : kMarks) {
-    if (bytes.substr(0, mark.size()) == mark) return encoding;
-  }
-  const auto zero = [&](std::size_t i) { return i < bytes.size() && bytes[i] == '\0'; };
-  if (zero(0) && zero(1) && zero(2) && !zero(3)) return {4, true, 0, "UTF-32"};
-  if (!zero(0) && zero(1) && zero(2) && zero(3)) return {4, false, 0, "UTF-32"};
-  if (zero(0) && !zero(1)) return {2, true, 0, "UTF-16"};
-  if (!zero(0) && zero(1)) return {2, false, 0, "UTF-16"};
-  return {};
-}
+// What people provide where JSON is expected.
+constexpr std::array<Signature, 8> kOtherFormats{
+    {{"PK\x03\x04", "a ZIP archive or an office document; unpack it, or save the text as plain text"},
+     {"\xd0\xcf\x11\xe0", "an office document; save the text as plain text"},
+     {"\x1f\x8b", "a gzip file; unpack it first"},
+     {"%PDF-", "a PDF document"},
+     {"\x89PNG", "a PNG image"},
+     {"\xff\xd8\xff", "a JPEG image"},
+     {"GIF87a", "a GIF image"},
+     {"GIF89a", "a GIF image"}}};
 
 Place place_in(std::string_view text, std::size_t offset) {
   Place place;
@@ -58,59 +46,17 @@ Place place_in(std::string_view text, std::size_t offset) {
   return place;
 }
 
-// UTF-16 or UTF-32 as UTF-8, up to the first invalid character, which `complaint` describes.
-struct Decoded {
-  std::string text;
-  std::string complaint;
-};
-
-Decoded decoded_units(std::string_view bytes, const Encoding& encoding) {
-  Decoded out;
-  const auto unit = [&](std::size_t at) {
-    char32_t value = 0;
-    for (std::size_t i = 0; i < encoding.unit; ++i) {
-      const std::size_t byte = encoding.big_endian ? i : encoding.unit - 1 - i;
-      value = value << 8U | static_cast<unsigned char>(bytes[at + byte]);
-    }
-    return value;
-  };
-  const auto is_half = [](char32_t code, char32_t first) { return code >= first && code < first + 0x400; };
-  for (std::size_t at = encoding.mark; at < bytes.size(); at += encoding.unit) {
-    if (bytes.size() - at < encoding.unit) {
-      out.complaint = "the text ends in the middle of a character";
-      return out;
-    }
-    char32_t code = unit(at);
-    if (encoding.unit == 2 && is_half(code, 0xd800) && bytes.size() - at >= 4 &&
-        is_half(unit(at + 2), 0xdc00)) {
-      code = 0x10000 + ((code - 0xd800) << 10U) + (unit(at + 2) - 0xdc00);
-      at += 2;
-    }
-    if (code > 0x10ffff || is_half(code, 0xd800) || is_half(code, 0xdc00)) {
-      out.complaint = std::string("expected ") + encoding.name + ", got 0x" +
-                      base::hex(code).substr(encoding.unit == 2 ? 12 : 8) + ", which is no character";
-      return out;
-    }
-    base::append_utf8(out.text, code);
-  }
-  return out;
-}
-
-Decoded decoded(std::string_view bytes) {
-  const Encoding encoding = encoding_of(bytes);
-  if (encoding.unit > 1) return decoded_units(bytes, encoding);
-  bytes.remove_prefix(encoding.mark);
-  for (std::size_t at = 0; at < bytes.size();) {
-    const std::size_t length = base::character_at(bytes, at).bytes;
-    if (length == 0) {
-      const auto byte = static_cast<unsigned char>(bytes[at]);
-      return {std::string(bytes.substr(0, at)),
-              "expected UTF-8, got the byte 0x" + base::hex(byte).substr(14) +
-                  "; save the file as UTF-8, not in a code page such as Windows-1252"};
-    }
-    at += length;
-  }
-  return {std::string(bytes), {}};
+// `rest`: the bytes at which decode() has stopped.
+std::string why_undecodable(std::string_view rest, Encoding encoding) {
+  if (rest.size() < encoding.unit) return "the text ends in the middle of a character";
+  std::string got;
+  for (const char byte : rest.substr(0, encoding.unit))
+    got.insert(encoding.is_big_endian ? got.size() : 0,
+               base::hex(static_cast<unsigned char>(byte)).substr(14));
+  if (encoding.unit > 1)
+    return base::text("expected UTF-", 8 * encoding.unit, ", got 0x", got, ", which is no character");
+  return "expected UTF-8, got the byte 0x" + got +
+         "; save the file as UTF-8, not in a code page such as Windows-1252";
 }
 
 // A fenced block of Markdown (CommonMark §4.5), which may be inside a quotation. Some chats put the text on the same
@@ -238,11 +184,13 @@ base::Result<GivenText> GivenText::whole(const std::string& file, std::string_vi
                   "expected at most " + std::to_string(most_bytes) + " bytes, got " + std::to_string(got));
   };
   if (bytes.size() > 4 * (most_bytes + 1)) return too_long(bytes.size());  // too long in every encoding
-  Decoded all = decoded(bytes);
+  const Encoding encoding = encoding_of(bytes);
+  Decoded all = json::decode(bytes, encoding);
   // Some programs write two marks. File systems may append zeros after a crash.
   while (all.text.starts_with(base::kByteOrderMark)) all.text.erase(0, base::kByteOrderMark.size());
   all.text.resize(all.text.find_last_not_of('\0') + 1);
-  if (!all.complaint.empty()) return refuse(place_in(all.text, all.text.size()), all.complaint);
+  if (all.bytes < bytes.size())
+    return refuse(place_in(all.text, all.text.size()), why_undecodable(bytes.substr(all.bytes), encoding));
   if (all.text.size() > most_bytes) return too_long(all.text.size());
   GivenText given;
   given.text_ = std::move(all.text);
@@ -251,8 +199,10 @@ base::Result<GivenText> GivenText::whole(const std::string& file, std::string_vi
 
 base::Result<GivenText> GivenText::decode(const std::string& file, std::string_view bytes,
                                           std::size_t most_bytes) {
-  if (const auto other = binary_format(bytes))
-    return base::Error{base::printable(file) + ":1:1: " + other->error};
+  for (const Signature& other : kOtherFormats) {
+    if (bytes.starts_with(other.begins))
+      return base::Error{base::printable(file) + ":1:1: expected JSON, got " + other.format};
+  }
   auto given = whole(file, bytes, most_bytes);
   if (!given) return given;
   const std::string seen = given->text_;

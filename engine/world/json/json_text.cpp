@@ -3,15 +3,8 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "json/other_formats.h"
 
 namespace raftarium::json {
-
-base::Result<JsonText> JsonText::parse(std::string file, std::string_view text) {
-  auto read = JsonText::read(std::move(file), text);
-  if (read && read->mistakes_.count() > 0) return read->error(read->mistakes_);
-  return read;
-}
 
 base::Result<JsonText> JsonText::read(std::string file, std::string_view text) {
   auto given = GivenText::decode(file, text, kMaxJsonBytes);
@@ -19,15 +12,11 @@ base::Result<JsonText> JsonText::read(std::string file, std::string_view text) {
   JsonText out;
   out.file_ = std::move(file);
   out.given_ = std::move(*given);
-  JsonReader reader(out.given_, out.mistakes_, out.places_);
-  out.root_ = reader.document();
-  if (const auto other = out.mistakes_.count() > 0 ? text_format(out.given_.text()) : std::nullopt) {
-    Mistakes only;
-    only.add(other->offset, other->error);
-    return out.error(only);
-  }
-  if (reader.lost()) return out.error(out.mistakes_);
-  return out;
+  const std::optional<SyntaxError> wrong = read_json(out.given_.text(), out.root_, out.places_);
+  if (!wrong) return out;
+  Mistakes only;
+  only.add(wrong->offset, wrong->what);
+  return out.error(only);
 }
 
 JsonText JsonText::patched(nlohmann::json root, const std::string& patch) const {

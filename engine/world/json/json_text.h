@@ -18,10 +18,7 @@ namespace raftarium::json {
 
 class JsonText {
  public:
-  // Refuses invalid JSON, texts that exceed a limit, and objects with the same field twice. The error lists all
-  // mistakes.
-  static base::Result<JsonText> parse(std::string file, std::string_view text);
-  // Refuses only texts that cannot be understood despite their mistakes. The others report them in mistakes().
+  // Refuses invalid JSON, texts that exceed a limit, and objects with the same field twice.
   static base::Result<JsonText> read(std::string file, std::string_view text);
 
   // This document with another root, which results from applying the merge patch at the path `patch`. Values that come
@@ -29,7 +26,6 @@ class JsonText {
   JsonText patched(nlohmann::json root, const std::string& patch) const;
 
   const nlohmann::json& root() const { return root_; }
-  const Mistakes& mistakes() const { return mistakes_; }
   base::Error error(const Mistakes& mistakes) const { return mistakes.error(file_, given_, context_); }
 
   // The position of the value at a path, or of its name. For a missing value, that of the one it would be in.
@@ -49,7 +45,6 @@ class JsonText {
   GivenText given_;
   nlohmann::json root_;
   JsonPlaces places_;
-  Mistakes mistakes_;
 };
 
 }  // namespace raftarium::json

@@ -158,7 +158,7 @@ base::Result<std::optional<lab::Trigger>> condition_of(const char* field, const 
                                   base::printable(base::beginning(text, 60)), '"',
                                   hint.empty() ? "; the events are " + json::list(events) : hint)};
   }
-  const auto json = json::JsonText::parse(field, is_event ? "{\"" + text + "\": {}}" : text);
+  const auto json = json::JsonText::read(field, is_event ? "{\"" + text + "\": {}}" : text);
   if (!json) return json.error();
   json::FieldReader reader(*json);
   auto trigger = lab::read_nested_trigger(reader, json->root(), "", scenario);

@@ -28,7 +28,10 @@ void write_estimate(json::JsonWriter& out, const std::string& key, const char* s
                     const std::optional<Estimate>& estimate, int decimals) {
   out.key(key + suffix).raw(estimate ? json_number(estimate->value, decimals) : "null");
   out.key(key + "_interval" + suffix);
-  if (!estimate) return void(out.raw("null"));
+  if (!estimate) {
+    out.raw("null");
+    return;
+  }
   out.open('[')
       .raw(json_number(estimate->low, decimals))
       .raw(json_number(estimate->high, decimals))
@@ -81,7 +84,10 @@ void write_violations(json::JsonWriter& out, const RowSummary& summary) {
 }
 
 void write_writes(json::JsonWriter& out, const RowSummary& summary) {
-  if (summary[2].finished() == 0) return void(out.key("writes").raw("null"));
+  if (summary[2].finished() == 0) {
+    out.key("writes").raw("null");
+    return;
+  }
   const std::optional<std::int64_t> failed = share_of_failed_writes(summary);
   out.key("writes")
       .open('{')

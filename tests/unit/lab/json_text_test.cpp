@@ -1,6 +1,5 @@
 #include "json/json_text.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,12 +10,12 @@ namespace raftarium::lab {
 namespace {
 
 std::string json_complaint(std::string_view text) {
-  const auto parsed = json::JsonText::parse("a.json", text);
+  const auto parsed = json::JsonText::read("a.json", text);
   return parsed.ok() ? "" : parsed.error().message;
 }
 
 TEST_CASE("an error names the line and column of the value it is about") {
-  const auto text = json::JsonText::parse("a.json", "{\n  \"list\": [\n    1,\n    {\"deep\": 2}\n  ]\n}");
+  const auto text = json::JsonText::read("a.json", "{\n  \"list\": [\n    1,\n    {\"deep\": 2}\n  ]\n}");
   REQUIRE(text.ok());
   EXPECT(text->error("list[1].deep", "wrong").message == "a.json:4:14: list[1].deep: wrong");
   EXPECT(text->error("list", "wrong").message == "a.json:2:11: list: wrong");
@@ -24,14 +23,14 @@ TEST_CASE("an error names the line and column of the value it is about") {
 }
 
 TEST_CASE("a missing field is reported at the object that lacks it") {
-  const auto text = json::JsonText::parse("a.json", "{\n\n\"list\": [\n{}\n]}");
+  const auto text = json::JsonText::read("a.json", "{\n\n\"list\": [\n{}\n]}");
   REQUIRE(text.ok());
   EXPECT(text->error("list[0].absent", "wrong").message == "a.json:4:1: list[0].absent: wrong");
 }
 
 TEST_CASE("strings with quotes, brackets and escapes do not confuse the lines") {
   const auto text =
-      json::JsonText::parse("a.json", "{\"a\": \"\\\"}],{[\\\\\",\n\"b\": \"\\n\",\n\"c\": [\"]\"]}");
+      json::JsonText::read("a.json", "{\"a\": \"\\\"}],{[\\\\\",\n\"b\": \"\\n\",\n\"c\": [\"]\"]}");
   REQUIRE(text.ok());
   EXPECT(text->error("b", "x").message == "a.json:2:6: b: x");
   EXPECT(text->error("c[0]", "x").message == "a.json:3:7: c[0]: x");
@@ -40,42 +39,38 @@ TEST_CASE("strings with quotes, brackets and escapes do not confuse the lines") 
 TEST_CASE("invalid JSON is reported with its position, the text found and the text expected") {
   const std::vector<std::pair<std::string, std::string>> kWrong{
       {"{\n\"a\": 1,\n}", "a.json:2:7: expected no comma before the closing \"}\""},
-      {"[1,, 2]", "a.json:1:4: expected one comma, got two"},
+      {"[1,, 2]", R"(a.json:1:4: expected a value, such as 5, true or "a string", got ",")"},
       {"{\"a\": 1 // lucky\n}", "a.json:1:9: JSON has no comments: remove this one"},
       {"{\"a\": /* x */ 1}", "a.json:1:7: JSON has no comments: remove this one"},
       {"{“a”: 1}", "a.json:1:2: expected straight double quotes (\"), got \"“\" (U+201C)"},
-      {"{'a': 'it's'}",
-       "a.json:1:2: expected straight double quotes (\"), got \"'\"\n"
-       "a.json:1:7: expected straight double quotes (\"), got \"'\""},
-      {"{\"a\": True}", "a.json:1:7: expected true, got True"},
-      {"{\"a\": None}", "a.json:1:7: expected null, got None"},
-      {"{\"é\": 1,000, \"b\": 2}", "a.json:1:7: expected 1000, got 1,000"},
-      {"[007]", "a.json:1:2: expected a number, as 7, got 007"},
-      {"[+5]", "a.json:1:2: expected a number, as 5, got +5"},
+      {"{'a': 'it's'}", R"(a.json:1:2: expected straight double quotes ("), got "'")"},
+      {"{\"a\": True}", R"(a.json:1:7: expected a value, such as 5, true or "a string", got "True")"},
+      {"{\"a\": truer}", R"(a.json:1:11: expected "," or "}", got "r")"},
+      {"{\"é\": 1,000, \"b\": 2}", R"(a.json:1:9: expected a name in double quotes, got "000")"},
+      {"[007]", R"(a.json:1:3: expected "," or "]", got "07")"},
+      {"[1-2]", R"(a.json:1:3: expected "," or "]", got "-")"},
+      {"[1.]", R"(a.json:1:2: expected a value, such as 5, true or "a string", got "1.")"},
+      {"[+5]", R"(a.json:1:2: expected a value, such as 5, true or "a string", got "+")"},
       {"[1e999]", "a.json:1:2: expected a smaller number, got 1e999"},
-      {"{\"a\": 1\n\"b\": 2}", "a.json:2:1: expected \",\" at the end of line 1, got a quote (\")"},
-      {"{\"a\": 1; \"b\": 2}", "a.json:1:8: expected \",\", got \";\""},
-      {"{\"a\" = 1}", "a.json:1:6: expected \":\", got \"=\""},
-      {"{\"a\" 1}", "a.json:1:6: expected \":\" and a value after the name \"a\", got \"1\""},
-      {"{\"a\": }", "a.json:1:7: expected a value, got \"}\""},
-      {"{a: 1}", "a.json:1:2: a name stands in quotes: expected \"a\", got a"},
-      {"{\"a\": put}", "a.json:1:7: a string needs quotes: expected \"put\", got put"},
-      {"{} {}", "a.json:1:4: a second JSON object begins here, expected one"},
-      {"Look: {}", "a.json:1:1: expected \"{\", with which the JSON begins, got \"Look\""},
+      {"{\"a\": 1\n\"b\": 2}", R"(a.json:2:1: expected "," or "}", got a quote ("))"},
+      {"{\"a\": 1; \"b\": 2}", R"(a.json:1:8: expected "," or "}", got ";")"},
+      {"{\"a\" = 1}", R"(a.json:1:6: expected ":", got "=")"},
+      {"{\"a\": }", R"(a.json:1:7: expected a value, such as 5, true or "a string", got "}")"},
+      {"{a: 1}", R"(a.json:1:2: expected a name in double quotes, got "a")"},
+      {"{} {}", R"(a.json:1:4: expected the end of the text, got "{")"},
+      {std::string("{}\0x", 4), R"(a.json:1:3: expected the end of the text, got "␀" (U+0000))"},
+      {"Look: {}", R"(a.json:1:1: expected JSON, which begins with "{", got "Look")"},
       {"{}\nThanks", "a.json:2:1: expected the end of the text, got \"Thanks\""},
-      {"{\n \"a\": [1, 2\n}", "a.json:3:1: expected \"]\" for the \"[\" of 2:7, got \"}\""},
+      {"{\n \"a\": [1, 2\n}", R"(a.json:3:1: expected "," or "]", got "}")"},
       {"[1, 2", "a.json:1:1: this \"[\" is never closed: expected \"]\""},
-      {"{\n  \"a\": {\"b\": 1,\n  \"c\": 2\n}\n", "a.json:2:8: this \"{\" is never closed: expected \"}\""},
       {"{\"a\": \"x\n}",
-       "a.json:1:7: this text is never closed: expected a quote (\") before the end of the line"},
-      {"{\"a\": \"x, \"b\": 1}",
-       "a.json:1:7: expected a quote (\") at the end of this text, or \\\" for one inside: it ends before \"b\""},
-      {"[\"C:\\data\"]", "a.json:1:5: expected \\\\ for a backslash in a string, got \\ before \"data\""},
-      {"[\"\\ud800\"]", "a.json:1:3: expected a character, got half of one: \\ud800"},
-      {"[\"a\tb\"]", "a.json:1:4: expected \\t for a tab in a string"},
-      {"[\xc2\xa0"
-       "1]",
-       "a.json:1:2: expected a plain space, got U+00A0"},
+       "a.json:1:7: this string is never closed: expected a quote (\") before the end of the line"},
+      {"{\"a\": \"x, \"b\": 1}", R"(a.json:1:12: expected "," or "}", got "b")"},
+      {"[\"C:\\data\"]", R"(a.json:1:5: expected an escape such as \\ or \u00e9 in a string, got \d)"},
+      {"[\"\\udc00\"]", R"(a.json:1:3: expected an escape such as \\ or \u00e9 in a string, got \udc00)"},
+      {"[\"a\tb\"]", R"(a.json:1:4: expected an escape such as \t in a string, got "␉" (U+0009))"},
+      {"[\u00a01]",
+       "a.json:1:2: expected a value, such as 5, true or \"a string\", got \"\u00a0\" (U+00A0)"},
       {"", "a.json:1:1: expected JSON, got an empty text"},
       {"[\xe9]",
        "a.json:1:2: expected UTF-8, got the byte 0xe9; save the file as UTF-8, not in a code page such as "
@@ -88,26 +83,18 @@ TEST_CASE("invalid JSON is reported with its position, the text found and the te
   }
 }
 
-TEST_CASE("all errors are reported in order, up to twenty, and the rest is counted") {
-  EXPECT(json_complaint("{\n\"a\": True, // x\n'b': [1,]}") ==
-         "a.json:2:6: expected true, got True\n"
-         "a.json:2:12: JSON has no comments: remove this one\n"
-         "a.json:3:1: expected straight double quotes (\"), got \"'\"\n"
-         "a.json:3:8: expected no comma before the closing \"]\"");
-  std::string many = "[w0";
-  for (int i = 1; i < 25; ++i) many += ", w" + std::to_string(i);
-  const std::string told = json_complaint(many + "]");
-  EXPECT(std::count(told.begin(), told.end(), '\n') == 20);
-  EXPECT(told.substr(told.rfind('\n')) == "\na.json: and 5 more");
-}
-
-TEST_CASE("an error that repeats throughout the text does not hide the others") {
-  std::string many = "[None";
-  for (int i = 1; i < 25; ++i) many += ",\nNone";
-  const std::string told = json_complaint(many + ",\n1 2]");
-  EXPECT(std::count(told.begin(), told.end(), '\n') == 3);
-  EXPECT(told.find("a.json:3:1: expected null, got None (and 22 more like it)\na.json:26:") !=
-         std::string::npos);
+TEST_CASE("errors are reported in order, up to twenty, and one that repeats does not hide the others") {
+  const auto text = json::JsonText::read("a.json", "[" + std::string(100, '\n') + "]");
+  json::Mistakes different;
+  json::Mistakes alike;
+  for (std::size_t at = 25; at > 0; --at) {
+    different.add(at, std::to_string(at));
+    alike.add(at, at == 25 ? "other" : "same");
+  }
+  const std::string told = text->error(different).message;
+  EXPECT((told.starts_with("a.json:1:2: 1\n") && told.ends_with(": 20\na.json: and 5 more")));
+  EXPECT(
+      text->error(alike).message.ends_with("a.json:3:1: same (and 21 more like it)\na.json:25:1: other"));
 }
 
 TEST_CASE("quoted texts cannot send control characters to a terminal") {
@@ -123,7 +110,7 @@ TEST_CASE("valid JSON is read like by any other parser") {
         "[3.141592653589793, 0.000125, 1e22, 12.5E-3, 1000000000000000000000000, 1e-1000000000000]",
         "{\"a\\u00e9\\ud83d\\ude00\\n\\/\": [[{}], \"\\\\\"], \"\": false}"}) {
     CAPTURE(text);
-    const auto parsed = json::JsonText::parse("a.json", text);
+    const auto parsed = json::JsonText::read("a.json", text);
     REQUIRE_MESSAGE(parsed.ok(), parsed.error().message);
     EXPECT(parsed->root() == nlohmann::json::parse(text));
     EXPECT(parsed->root().dump() == nlohmann::json::parse(text).dump());

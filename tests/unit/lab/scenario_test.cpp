@@ -231,11 +231,11 @@ TEST_CASE("an error has file, line, path, the expected value and the nearest wor
   EXPECT(field_complaint("\"seed\": -1").find("seed: expected an integer") != std::string::npos);
 }
 
-TEST_CASE("all errors of a scenario are reported at once, including those of its JSON and its predicates") {
+TEST_CASE("all errors of a scenario are reported at once, including those of its predicates") {
   EXPECT(field_complaint(R"("sede": 1,
 "cluster": {"members": "3", "pre_vote": 1},
 "actions": [{"at_ms": 1, "do": "crash", "node": "S16"},
-            {"at_ms": "1", "do": "wirte", "key": "x"},],
+            {"at_ms": "1", "do": "wirte", "key": "x"}],
 "expect": [{"never": "leadres > 1 and S1.rloe == leader"}, {"always": "\"x\" == S1.process"}])") ==
          R"(s.json:5:1: sede: unknown field (did you mean "seed"?)
 s.json:6:24: cluster.members: expected an integer from 1 to 15, got "3"
@@ -243,7 +243,6 @@ s.json:6:41: cluster.pre_vote: expected true or false, got 1
 s.json:7:49: actions[0].node: expected S1 to S15 or one of: leader, follower, got "S16"
 s.json:8:23: actions[1].at_ms: expected an integer from 0 to 3600000, got "1"
 s.json:8:34: actions[1].do: unknown action "wirte" (did you mean "put"?)
-s.json:8:54: expected no comma before the closing "]"
 s.json:9:23: expect[0].never: unknown word "leadres" (did you mean "leaders"?)
 s.json:9:42: expect[0].never: unknown attribute "rloe" (did you mean "role"?)
 s.json:9:78: expect[1].always: cannot compare a string with a word: leave out the quotes)");

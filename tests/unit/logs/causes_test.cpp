@@ -89,7 +89,7 @@ std::vector<logs::Remedy> all_remedies() {
 std::set<std::string> known_events() {
   std::set<std::string> all;
   for (const logs::TableFile& file : logs::built_in_tables()) {
-    const auto text = json::JsonText::parse(std::string(file.name), file.text);
+    const auto text = json::JsonText::read(std::string(file.name), file.text);
     for (const char* section : {"messages", "errors"}) {
       for (const json::Json& row : text->root().value(section, json::Json::array())) {
         const std::string sample = row["sample"].get<std::string>();

@@ -58,7 +58,7 @@ TEST_CASE("each row of messages and errors matches its sample, which yields what
   REQUIRE_MESSAGE(tables.ok(), tables.error().message);
   std::size_t count = 0;
   for (const logs::TableFile& file : files) {
-    const auto text = json::JsonText::parse(std::string(file.name), file.text);
+    const auto text = json::JsonText::read(std::string(file.name), file.text);
     for (const char* section : {"messages", "errors"}) {
       for (std::size_t i = 0; text->root().contains(section) && i < text->root()[section].size();
            ++i, ++count) {

@@ -4,6 +4,7 @@
 
 #include "archive/tar_stream.h"
 #include "base/strings.h"
+#include "json/decoding.h"
 #include "logs/files/formats.h"
 #include "logs/lines/fields.h"
 
@@ -75,29 +76,29 @@ class Text : public Unpacker::Format {
   std::unique_ptr<LineSink> table_;
 };
 
-// UTF-16, as saved by Windows.
+// UTF-16, as saved by Windows, or UTF-32. Whatever is no character becomes U+FFFD.
 struct Wide {
   std::string operator()(std::string_view bytes) {
-    std::string out;
-    for (const char c : bytes) {
-      const char32_t byte = static_cast<unsigned char>(c);
-      unit = big_endian ? (unit << 8U | byte) & 0xffffU : unit >> 8U | byte << 8U;
-      is_half = !is_half;
-      if (!is_half && unit != 0xfeff) append_unit(out, unit);
+    // Small pieces, because each invalid unit makes the rest of its piece be decoded again.
+    constexpr std::size_t kPiece = 256;
+    constexpr std::size_t kLongestCharacter = 4;
+    std::string text;
+    std::string_view left = rest.append(bytes);
+    while (true) {
+      const json::Decoded decoded = json::decode(left.substr(0, kPiece), encoding);
+      text += base::without_byte_order_mark(decoded.text);
+      left.remove_prefix(decoded.bytes);
+      if (decoded.bytes > 0) continue;
+      if (left.size() < kLongestCharacter) break;
+      text += "\uFFFD";
+      left.remove_prefix(encoding.unit);
     }
-    return out;
+    rest.erase(0, rest.size() - left.size());
+    return text;
   }
-  bool big_endian = false;
-  bool is_half = false;
-  char32_t unit = 0;
+  json::Encoding encoding;
+  std::string rest{};  // the beginning of a character
 };
-
-// Without a byte order mark, every second byte of UTF-16 is 0.
-bool is_wide(std::string_view bytes, bool big_endian) {
-  const auto is_high = [&](std::size_t i) { return (bytes[i] == '\0') == big_endian; };
-  return bytes.starts_with(big_endian ? "\xfe\xff" : "\xff\xfe") ||
-         (bytes.size() >= 4 && is_high(0) && !is_high(1) && is_high(2) && !is_high(3));
-}
 
 // Common formats that cannot be read.
 struct Unreadable {
@@ -122,9 +123,12 @@ constexpr Unreadable kUnreadable[] = {{"\x28\xb5\x2f\xfd", "packed as zstd", kUn
                                       {"LPKSHHRH", "a binary journal", "print it with journalctl --file"}};
 
 std::unique_ptr<Unpacker::Format> make_text(const Origin& origin, std::string_view begin) {
-  for (const bool big_endian : {false, true}) {
-    if (is_wide(begin, big_endian)) return std::make_unique<Text>(origin, Wide{big_endian});
-  }
+  // A single zero may also be damage in UTF-8.
+  const json::Encoding encoding = json::encoding_of(begin);
+  if (encoding.unit > 1 &&
+      (encoding.has_mark ||
+       json::encoding_of(begin.substr(std::min(encoding.unit, begin.size()))).unit > 1))
+    return std::make_unique<Text>(origin, Wide{encoding});
   if (auto mail = origin.layer < Unpacker::kMaxLayers ? make_mail(origin, begin) : nullptr) return mail;
   return std::make_unique<Text>(origin, make_decoder(begin));
 }

@@ -153,7 +153,7 @@ base::Result<MessageTables> load_message_tables(const std::vector<TableFile>& fi
   std::vector<json::JsonText> texts;
   json::Words names{""};
   for (const TableFile& file : files) {
-    auto text = json::JsonText::parse(std::string(file.name), file.text);
+    auto text = json::JsonText::read(std::string(file.name), file.text);
     if (!text) return text.error();
     const json::Json& root = texts.emplace_back(std::move(*text)).root();
     if (!root.contains("product")) continue;

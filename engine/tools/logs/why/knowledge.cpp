@@ -172,7 +172,7 @@ const Procedure* Knowledge::procedure_for(const Remedy& remedy, ProductId produc
 base::Result<Knowledge> load_knowledge(const std::vector<TableFile>& files) {
   std::vector<json::JsonText> texts;
   for (const TableFile& file : files) {
-    base::Result<json::JsonText> text = json::JsonText::parse(std::string(file.name), file.text);
+    base::Result<json::JsonText> text = json::JsonText::read(std::string(file.name), file.text);
     if (!text) return text.error();
     // The general causes come first, because their order is the order of the findings.
     texts.insert(text->root().contains("product") ? texts.end() : texts.begin(), std::move(*text));

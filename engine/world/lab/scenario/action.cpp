@@ -38,7 +38,7 @@ std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::
 
 base::Result<sim::Command> parse_action(std::string_view json, std::size_t members,
                                         const sim::Names& names) {
-  const auto text = json::JsonText::parse("action", json);
+  const auto text = json::JsonText::read("action", json);
   if (!text) return text.error();
   json::FieldReader reader(*text);
   const std::optional<sim::Command> command = read_untimed(reader, text->root(), "", {members, names});

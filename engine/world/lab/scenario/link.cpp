@@ -12,7 +12,7 @@
 #include "base/encoding.h"
 #include "base/strings.h"
 #include "json/given_text.h"
-#include "json/json_reader.h"
+#include "json/limits.h"
 #include "lab/scenario/release.h"
 
 namespace raftarium::lab {
