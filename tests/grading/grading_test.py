@@ -246,6 +246,7 @@ def test_grades_are_scaled_to_the_column(grade, table):
     asked = ["ada.json", "--roster", "canvas.csv", "--set", WEEK.replace("elections", "stale_read"), "--column"]
     assert row_of(table(*asked, "week 3 raft"), "Lovelace")["Week 3 Raft (90344)"] == "2.25"
     assert row_of(table(*asked, "Week 3 Raft", "--points", 10), "Lovelace")["Week 3 Raft (90344)"] == "7.50"
+    assert row_of(table(*asked, "Week 3 Raft", "--points", 2.4), "Lovelace")["Week 3 Raft (90344)"] == "1.80"
     assert "6 earlier grades in it were replaced" in grade(*asked, "Homework 1", "--out", "csv")[2]
     status, _, err = grade(*asked, "Week 3 Rfat", "--out", "csv")
     assert status == 2 and "it has: Homework 1, Week 3 Raft" in err, err

@@ -27,15 +27,16 @@ async function graded(start, files, { set, column, points }) {
   give(program, set);
   program._add_set();
   give(program, column);
-  return JSON.parse(program.UTF8ToString(program._grade(points)));
+  return JSON.parse(program.UTF8ToString(program._grade(Math.round(100 * points))));
 }
 
 // Doubts come first, then missing submissions, then ids that were only written in another way.
 function tableOf(rows) {
   const row = (tag, cells) => element('tr', {}, ...cells.map((cell, i) =>
     element(tag, { css: `${cellStyle}; ${i === 1 ? 'white-space: nowrap' : wrapping}` }, cell)));
-  const weight = ([, , remarks]) =>
-    [/^$/, /^submitted as [^,;]*$/, /^No submission$/, /^/].findIndex((kind) => kind.test(remarks));
+  const routine = /(^|; )turns: \d+ won by hand, \d+ with Show me$/;
+  const kinds = [/^$/, /^submitted as [^,;]*$/, /^No submission$/, /^/];
+  const weight = ([, , remarks]) => kinds.findIndex((kind) => kind.test(remarks.replace(routine, '')));
   const sorted = [...rows].sort((a, b) => weight(b) - weight(a));
   return element('table', { id: 'grading-table', css: 'width: 100%; border-collapse: collapse' },
     row('th', ['Student', 'Solved', 'Remarks']), ...sorted.map((cells) => row('td', cells)));
@@ -57,8 +58,8 @@ class Grading {
   #turn = 0; // only the latest grading is shown
   #set = element('input', { id: 'grading-set', css: fieldStyle, placeholder: 'Without it, every exercise counts' });
   #column = element('select', { id: 'grading-column', css: fieldStyle });
-  #points = element('input', { id: 'grading-points', css: fieldStyle, type: 'number', min: 1, max: 10_000,
-    placeholder: 'From the roster' });
+  #points = element('input', { id: 'grading-points', css: fieldStyle, type: 'number', min: 0, max: 10_000,
+    step: 'any', placeholder: 'From the roster' });
   #chooser = element('input', { id: 'grading-files', type: 'file', multiple: true, hidden: true });
   #given = element('p');
   #told = element('div', { id: 'grading-told', role: 'status', css: 'margin-top: 16px; overflow-wrap: anywhere' });
@@ -117,7 +118,7 @@ class Grading {
     const turn = ++this.#turn;
     this.#show({ notes: ['Replaying the submissions …'] });
     await new Promise((resolve) => setTimeout(resolve, 30)); // lets the browser show the text
-    const points = Math.min(10_000, Math.max(0, Math.round(Number(this.#points.value))));
+    const points = Math.min(10_000, Math.max(0, Number(this.#points.value)));
     const wishes = { set: this.#set.value.trim(), column: this.#column.value, points };
     const instead = 'Grade them with ./raftarium grade.';
     let result = { error: `These files are too large for the page. ${instead}` };

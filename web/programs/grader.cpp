@@ -125,9 +125,9 @@ EMSCRIPTEN_KEEPALIVE void add_file() {
 }
 
 // The column's title is in text_in(). Returns JSON: "error", or the tables and what is shown about them.
-EMSCRIPTEN_KEEPALIVE const char* grade(std::uint32_t points) {
+EMSCRIPTEN_KEEPALIVE const char* grade(std::uint32_t hundredths) {
   Json result = Json::object();
-  if (const base::Status done = grade_into(result, {given().in, "", points}); !done)
+  if (const base::Status done = grade_into(result, {given().in, "", hundredths}); !done)
     result["error"] = done.error().message;
   given().out = raftarium::json::dumped(result);
   return given().out.c_str();

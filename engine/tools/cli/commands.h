@@ -61,10 +61,10 @@ int export_scenario(const ExportRequest& request, std::ostream& out, std::ostrea
 struct GradeRequest {
   std::vector<std::string> paths;  // hand-ins: files, folders, zip archives
   std::string roster;              // a table of the students; empty: everybody may hand in
-  std::string set;           // the link of the set that counts, or a file with it; empty: everything counts
-  std::string column;        // the roster's column for the marks; may be empty
-  std::uint32_t points = 0;  // the mark for solving everything; 0: as the roster says
-  std::string exercises;     // a folder with more exercises than the built-in ones
+  std::string set;     // the link of the set that counts, or a file with it; empty: everything counts
+  std::string column;  // the roster's column for the marks; may be empty
+  std::uint32_t hundredths = 0;  // of the mark for solving everything; 0: as the roster says
+  std::string exercises;         // a folder with more exercises than the built-in ones
   std::string out;       // a CSV file, or JSON if the name ends in .json; "csv" or "json": standard output
   bool explain = false;  // also print what happens in each recording
   std::string gradescope;  // a folder for autograder.zip

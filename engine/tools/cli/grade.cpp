@@ -255,7 +255,7 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
     const base::Status written = files.commit();
     return written ? 2 : fail(written.error());
   }
-  const gradebook::Marking marking{request.column, book.title, request.points, " with --column"};
+  const gradebook::Marking marking{request.column, book.title, request.hundredths, " with --column"};
   const auto notes = put_grades(target, book, roster, marking, files, out);
   if (!notes) return fail(notes.error());
   if (const base::Status written = files.commit(); !written) return fail(written.error());

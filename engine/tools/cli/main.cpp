@@ -547,9 +547,9 @@ int main(int argc, char** argv) {
   grade->add_option("--column", to_grade.column, "Column of the roster that gets the grades")
       ->needs("--roster");
   grade
-      ->add_option("--points", to_grade.points,
+      ->add_option("--points", to_grade.hundredths,
                    "Points for solving all exercises (default: the column's maximum, or one for each)")
-      ->check(cli::number("points", 1, 10'000));
+      ->transform(cli::hundredths("points", 10'000));
   grade->add_option(
       "--out", to_grade.out,
       "Write the grades to this file (.csv, .tsv or .json), or to standard output as \"csv\" or \"json\"");

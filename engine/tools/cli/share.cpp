@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <ostream>
 #include <sstream>
@@ -299,7 +300,8 @@ int share(const std::vector<std::string>& files, const std::string& title, std::
 
 int open(const std::string& link, std::ostream& out, std::ostream& err) {
   auto content = classroom::read_content(link);
-  if (!content && link != "-")
+  std::error_code ignored;
+  if (!content && link != "-" && !std::filesystem::exists(link, ignored))
     content = classroom::Content{"link", link};  // it may be a fragment without "#s="
   const auto files = content ? files_in_link(*content) : content.error();
   (files ? out << *files : err << files.error().message << '\n');

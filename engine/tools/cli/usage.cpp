@@ -107,6 +107,22 @@ CLI::Validator number(const std::string& what, std::int64_t low, std::int64_t hi
   return {judge, what};
 }
 
+CLI::Validator hundredths(const std::string& what, std::int64_t high) {
+  const auto judge = [=](std::string& word) -> std::string {
+    const std::size_t point = std::min(word.find('.'), word.size());
+    const std::string decimals = word.substr(std::min(point + 1, word.size()));
+    const std::string digits = word.substr(0, point) + (decimals + "00").substr(0, 2);
+    std::int64_t value = 0;
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+    if (decimals.size() <= 2 && error == std::errc() && *end == 0 && value > 0 && value <= 100 * high) {
+      word = std::to_string(value);
+      return {};
+    }
+    return "expected " + what + " from 0.01 to " + std::to_string(high) + ", got \"" + word + "\"";
+  };
+  return {judge, what};
+}
+
 void read_integers_as_decimal(CLI::App& command) {
   for (CLI::Option* option : command.get_options()) {
     const std::string type = option->get_type_name();

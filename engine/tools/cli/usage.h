@@ -17,6 +17,8 @@ std::string complaint(const CLI::App& program, const std::vector<std::string>& w
 
 // Accepts whole numbers from `low` to `high`. `what` names them in messages: "milliseconds".
 CLI::Validator number(const std::string& what, std::int64_t low, std::int64_t high);
+// The same for a positive number with up to two decimals, which it turns into hundredths.
+CLI::Validator hundredths(const std::string& what, std::int64_t high);
 
 // Makes every integer option of the command and its subcommands decimal. Call it after the options are added.
 void read_integers_as_decimal(CLI::App& command);

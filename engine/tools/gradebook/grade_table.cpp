@@ -375,7 +375,7 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   const bool takes_results = system.takes == Takes::Any || system.takes == Takes::StudentsAndResults;
   if (!takes_results) table = roster->table;
   std::optional<std::size_t> marks = *found;
-  std::uint64_t maximum = std::uint64_t{100} * marking.points;
+  std::uint64_t maximum = marking.hundredths;
   if (marks && maximum == 0) maximum = maximum_of(*roster, *marks);
   const std::vector<bool> is_imported = imported_columns(roster->table, system);
   for (std::size_t column = is_imported.size(); column-- > 0;) {
@@ -395,7 +395,8 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
                           : column_headed(table, system.sign).value_or(table.header.size());
     const auto at = static_cast<std::ptrdiff_t>(*marks);
     table.header.insert(table.header.begin() + at, title_of(marking) + system.new_column);
-    const std::string most = std::to_string(marking.points > 0 ? marking.points : book.exercises.size());
+    const std::string most = decimal(maximum > 0 ? maximum : 100 * book.exercises.size(),
+                                     decimal_sign(roster->table, table.separator, system));
     for (std::size_t row = 0; row < table.rows.size(); ++row)
       table.rows[row].insert(table.rows[row].begin() + at, roster->students[row].is_maximum ? most : "");
   }

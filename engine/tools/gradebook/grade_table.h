@@ -13,8 +13,8 @@ namespace raftarium::gradebook {
 struct Marking {
   std::string column;   // the roster's column for the marks, by its title; empty: see `title`
   std::string title{};  // of the set; a column with this title gets the marks
-  std::uint32_t points =
-      0;  // the mark for solving everything; 0: the column's maximum, or one for each exercise
+  // Of the mark for solving everything. 0: the column's maximum, or one point for each exercise.
+  std::uint32_t hundredths = 0;
   std::string how_to_choose{};  // follows "choose it" in a note on columns: " with --column"
 };
 

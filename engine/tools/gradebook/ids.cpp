@@ -131,6 +131,8 @@ std::vector<std::string> words_of_name(std::string_view name) {
   return base::words_in(text);
 }
 
+constexpr std::size_t kMaxIndexedBytes = 256;  // of a name or an id, whose index grows with the square
+
 std::string run_together(const std::vector<std::string>& words, const char* between = "") {
   std::string all;
   for (const std::string& word : words) all += word + between;
@@ -174,16 +176,23 @@ std::string name_key(std::string_view name) {
   return words.size() < 2 ? std::string() : run_together(words, " ");
 }
 
-bool spells_name(std::string_view text, std::string_view name) {
-  const std::string wanted = run_together(words_of_name(text));
-  std::vector<std::string> words = words_of_name(name);
-  if (wanted.empty() || wanted.size() != run_together(words).size()) return false;
-  // The family name may come first or last.
+std::string letters_of_name(std::string_view name) { return run_together(words_of_name(name)); }
+
+std::vector<std::string> spellings_of_name(std::string_view name) {
+  std::vector<std::string> words = words_of_name(base::beginning(name, kMaxIndexedBytes));
+  std::vector<std::string> spellings;
   for (std::size_t i = 0; i < words.size(); ++i) {
-    if (run_together(words) == wanted) return true;
+    spellings.push_back(run_together(words));
     std::rotate(words.begin(), words.begin() + 1, words.end());
   }
-  return false;
+  return spellings;
+}
+
+std::vector<std::string> typo_keys(const std::string& id) {
+  std::vector<std::string> keys{id};
+  for (std::size_t i = 0; i < id.size() && id.size() <= kMaxIndexedBytes; ++i)
+    keys.push_back(std::string(id).erase(i, 1));
+  return keys;
 }
 
 bool differs_by_typo(std::string_view a, std::string_view b) {

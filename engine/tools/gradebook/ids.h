@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace raftarium::gradebook {
 
@@ -17,10 +18,14 @@ bool may_share_login(const std::string& a, const std::string& b);
 
 // The same text for all spellings of a name: "Okri, Ben" and "ben.okri". Empty for a single word.
 std::string name_key(std::string_view name);
-// True if `text` is the name, even without blanks: "okriben".
-bool spells_name(std::string_view text, std::string_view name);
+// Without blanks and signs: "okriben".
+std::string letters_of_name(std::string_view name);
+// The same with each word first, because the family name may come first or last.
+std::vector<std::string> spellings_of_name(std::string_view name);
 
 // True if one typing error turns one id into the other: a character that is wrong, missing, or swapped with the next.
 bool differs_by_typo(std::string_view a, std::string_view b);
+// For an index: two ids that differ by a typo have one of these in common.
+std::vector<std::string> typo_keys(const std::string& id);
 
 }  // namespace raftarium::gradebook

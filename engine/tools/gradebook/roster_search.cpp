@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <set>
 
 #include "base/text.h"
 #include "classroom/exercises/exercise.h"
@@ -66,11 +67,13 @@ RosterSearch::RosterSearch(const Roster& roster) : roster_(roster) {
   for (std::size_t row = 0; row < roster.students.size(); ++row) {
     const Roster::Student& student = roster.students[row];
     if (!student.is_person() || roster.first_row(row) != row) continue;
-    people_.push_back(row);
+    for (const std::string& spelling : spellings_of_name(student.name))
+      index_row(spellings_, spelling, row);
     index_row(names_, name_key(student.name), row);
     for (std::size_t i = 0; i < roster.table.header.size(); ++i)
       index_row(participants_, participant_in(roster.table.header[i], roster.table.rows[row][i]), row);
     for (const std::string& id : student.ids) {
+      for (const std::string& key : typo_keys(login_in(plain_id(id)))) index_row(typos_, key, row);
       if (id == student.inner_id) {
         index_row(inner_, plain_id(id), row);
         continue;
@@ -110,7 +113,11 @@ RosterSearch::Found RosterSearch::by_id(const std::string& id) const {
   if (!found.rows.empty()) return {found.rows, false};
   if (found.likely.empty()) found.likely = named(login);
   if (!found.likely.empty()) return found;
-  std::copy_if(people_.begin(), people_.end(), std::back_inserter(found.likely), [&](std::size_t row) {
+  std::set<std::size_t> similar;
+  for (const std::string& key : typo_keys(login)) {
+    for (const std::size_t row : rows_at(typos_, key)) similar.insert(row);
+  }
+  std::copy_if(similar.begin(), similar.end(), std::back_inserter(found.likely), [&](std::size_t row) {
     return has_id(row, [&](const std::string& one) { return differs_by_typo(login_in(one), login); });
   });
   return found;
@@ -118,10 +125,7 @@ RosterSearch::Found RosterSearch::by_id(const std::string& id) const {
 
 Rows RosterSearch::named(const std::string& text) const {
   Rows rows = rows_at(names_, name_key(text));
-  if (!rows.empty()) return rows;
-  std::copy_if(people_.begin(), people_.end(), std::back_inserter(rows),
-               [&](std::size_t row) { return spells_name(text, roster_.students[row].name); });
-  return rows;
+  return rows.empty() ? rows_at(spellings_, letters_of_name(text)) : rows;
 }
 
 // A name, or an id before a part of its owner's name: "0012002 Lovelace".

@@ -41,12 +41,13 @@ class RosterSearch {
   Rows in_github(const std::string& folder, const std::string& part) const;
 
   const Roster& roster_;
-  Rows people_;
   Index exact_;
   Index plain_;
   Index inner_;  // plain
   Index logins_;
+  Index typos_;  // by typo_keys() of the logins
   Index names_;
+  Index spellings_;
   Index participants_;  // by Moodle's number
 };
 

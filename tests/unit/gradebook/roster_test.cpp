@@ -65,7 +65,7 @@ TEST_CASE("A roster without a header offers no columns") {
   const Roster roster = read_roster("course.csv", "Ada,ada@example.org\nKim,kim@example.org\n").value();
   const GradeBook book = grade({longest_log_of("a.json", "ada@example.org")}, {}, &roster);
   EXPECT(mark_columns(roster).empty());
-  const GradeTables tables = to_tables(book, &roster, {"", "Week 3", 10}).value();
+  const GradeTables tables = to_tables(book, &roster, {"", "Week 3", 1000}).value();
   EXPECT(tables.to_import.rows.at(0).at(3) == "10");
   for (const std::string& note : tables.notes) EXPECT(note.find("choose") == note.npos);
   EXPECT(
@@ -94,8 +94,8 @@ TEST_CASE("Grading again with the saved table replaces the added columns") {
         "Name,Email,longest_log\nAda,ada@example.org,oral\nBen,ben@example.org,\n",
         "Student,ID,SIS Login ID,Week 3 (1)\nPoints Possible,,,10\nAda,11,ada,\nBen,12,ben,\n",
         "Username,Week 3 [Total Pts: 6 Score] |77\nada,\nben,\n"}) {
-    for (const Marking& marking : {Marking{"", "Week 3"}, Marking{"", "", 10}, Marking{}}) {
-      INFO(course, marking.title, marking.points);
+    for (const Marking& marking : {Marking{"", "Week 3"}, Marking{"", "", 1000}, Marking{}}) {
+      INFO(course, marking.title, marking.hundredths);
       const Table saved = graded(course, early, marking);
       EXPECT(saved.rows.back().back() == "No submission");
       EXPECT(by_heading(graded(to_csv(saved), all, marking)) == by_heading(graded(course, all, marking)));
