@@ -72,13 +72,13 @@ raftarium_module(
     app/activities/round_card.cpp app/activities/search_activity.cpp app/activities/step_player.cpp
     app/activities/submission_activity.cpp app/activities/task_runner.cpp app/activities/turn_card.cpp
     app/activities/welcome_activity.cpp
-    app/document/changed_settings.cpp app/document/document.cpp app/document/document_loader.cpp app/document/opener.cpp
+    app/document/changed_settings.cpp app/document/document.cpp app/document/opener.cpp app/document/opening.cpp
     app/document/run_loader.cpp app/document/session_manager.cpp app/document/session_store.cpp app/document/sharing.cpp
     app/document/view_json.cpp app/document/view_manager.cpp app/document/workbench.cpp
     app/editors/comparer.cpp app/editors/rule_runner.cpp app/editors/scenario_editor.cpp app/editors/settings_editor.cpp
     app/editors/verdict_seeker.cpp
     app/student/catalog.cpp app/student/imported_tasks.cpp app/student/student_rounds.cpp app/student/student_work.cpp
-    app/student/submission_desk.cpp
+    app/student/record_store.cpp app/student/student_record.cpp app/student/submission_desk.cpp
     figure/figure.cpp figure/figure_step.cpp figure/parts.cpp
     video/answer_video.cpp video/camera.cpp video/capture_options.cpp video/capture_renderer.cpp video/colour_table.cpp
     video/gif.cpp video/vectors.cpp

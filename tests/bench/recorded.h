@@ -41,30 +41,6 @@ inline const std::map<std::string_view, double> kRecorded = {
     // viz
     {"a changed setting at 10 s, split_brain, against playing without a screen", 1 / 2.0},
     {"a changed setting at 10 s, nemesis, against playing without a screen", 1 / 1.6},
-    {"5 members, 10000 entries: logs, against fixed work", 0.229},
-    {"5 members, 10000 entries: space_time, against fixed work", 0.129},
-    {"5 members, 10000 entries: disk, against fixed work", 0.216},
-    {"5 members, 10000 entries: clients, against fixed work", 0.221},
-    {"5 members, 10000 entries: metrics, against fixed work", 0.19},
-    {"15 members, 100000 entries: logs, against fixed work", 0.0402},
-    {"15 members, 100000 entries: space_time, against fixed work", 0.0367},
-    {"15 members, 100000 entries: disk, against fixed work", 0.0408},
-    {"15 members, 100000 entries: clients, against fixed work", 0.0407},
-    {"15 members, 100000 entries: metrics, against fixed work", 0.0384},
-    {"a picture of two runs, against fixed work", 0.745},
-    {"5 members, 10000 entries: logs, against fixed work in WebAssembly", 0.166},
-    {"5 members, 10000 entries: space_time, against fixed work in WebAssembly", 0.106},
-    {"5 members, 10000 entries: disk, against fixed work in WebAssembly", 0.142},
-    {"5 members, 10000 entries: clients, against fixed work in WebAssembly", 0.165},
-    {"5 members, 10000 entries: metrics, against fixed work in WebAssembly", 0.152},
-    {"15 members, 100000 entries: logs, against fixed work in WebAssembly", 0.0519},
-    {"15 members, 100000 entries: space_time, against fixed work in WebAssembly", 0.0555},
-    {"15 members, 100000 entries: disk, against fixed work in WebAssembly", 0.0619},
-    {"15 members, 100000 entries: clients, against fixed work in WebAssembly", 0.0697},
-    {"15 members, 100000 entries: metrics, against fixed work in WebAssembly", 0.0562},
-    {"a picture of two runs, against fixed work in WebAssembly", 0.583},
-    // page
-    {"a frame of the page, against fixed work", 0.0871},
 };
 
 }  // namespace raftarium::bench

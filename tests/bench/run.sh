@@ -1,9 +1,10 @@
-# The benchmarks of `./raftarium bench [NAME] [--json]`, sourced by it.
+# The benchmarks of `./raftarium bench [NAME] [--json] [--against COMMIT]`, sourced by it.
 #
 # Every executable raftarium-bench-NAME below tests/ is a benchmark, and so is the page. If running one takes more
 # than calling it, there is a function bench_NAME here. It gets the options and returns 1 after a regression.
 
 bench_json=()
+bench_against=
 
 # Checks for a peer or a tool without installing it.
 has() { command -v "$1" >/dev/null; }
@@ -91,9 +92,24 @@ bench_cluster() {
   build/release/bin/raftarium-bench-cluster "${bench_json[@]}"
 }
 
+# earlier NAME: adds the same benchmark of the commit that --against names.
+earlier() {
+  local tree
+  [ -n "$bench_against" ] || return 0
+  tree=build/bench/$(git rev-parse --verify --quiet "$bench_against^{commit}") ||
+    fail "bench: --against: expected a commit, got \"$bench_against\""
+  mkdir -p "$tree"
+  [ -f "$tree/raftarium" ] || git archive "$bench_against" | tar -x -C "$tree"
+  (cd "$tree" && cmake --preset release "-DRAFTARIUM_DEPS_DIR=$root/build/_deps" &&
+    cmake --build build/release --target "raftarium-bench-$1") >"$tree.log" 2>&1 ||
+    fail "bench: $bench_against cannot be built; $tree.log says why"
+  peers+=(--peer "an earlier commit=$tree/build/release/bin/raftarium-bench-$1 --once")
+}
+
 bench_viz() {
   local status=0
-  build/release/bin/raftarium-bench-viz "${bench_json[@]}" || status=1
+  earlier viz
+  build/release/bin/raftarium-bench-viz "${bench_json[@]}" "${peers[@]}" || status=1
   if has em++ && has node; then
     build wasm raftarium-bench-viz >&2 || return 1
     ((${#bench_json[@]})) || say && say "The same as WebAssembly, under node:" >&2
@@ -126,7 +142,12 @@ run_benchmarks() {
   while (($# > 0)); do
     case $1 in
       --json) bench_json=(--json) ;;
-      -*) fail "bench: unknown option \"$1\"; known: --json" ;;
+      --against)
+        (($# > 1)) || fail "bench: --against takes a commit"
+        bench_against=$2
+        shift
+        ;;
+      -*) fail "bench: unknown option \"$1\"; known: --json, --against" ;;
       *) wanted+=("$1") ;;
     esac
     shift

@@ -6,14 +6,14 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cmath>
 #include <cstdint>
 #include <cstdlib>
+#include <functional>
 #include <iostream>
-#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/check.h"
@@ -110,31 +110,8 @@ void click(viz::App& app, const std::string& region) {
   for (int i = 0; i < 60; ++i) draw(app);
 }
 
-// Returns the time of one round of work that uses none of our code, so that only the machine changes it. Like a frame,
-// it branches, follows pointers and formats numbers. Changing it outdates the ratios in recorded.h.
-double fixed_work_ms() {
-  constexpr int kRounds = 200;
-  constexpr std::size_t kNumbers = 1500;
-  std::vector<std::uint32_t> numbers(kNumbers);
-  std::uint32_t state = 1;
-  const double start = bench::cpu_seconds();
-  for (int round = 0; round < kRounds; ++round) {
-    std::map<std::string, float> sums;
-    for (std::uint32_t& number : numbers) {
-      number = state = state * 1'664'525 + 1'013'904'223;
-      sums[std::to_string(number >> 24U)] += std::sqrt(static_cast<float>(number));
-    }
-    std::sort(numbers.begin(), numbers.end());
-    bench::keep(sums);
-    bench::keep(numbers);
-  }
-  return 1000 * (bench::cpu_seconds() - start) / kRounds;
-}
-
-// No frame meets this goal, so its ratio in recorded.h decides whether it has become slower.
-bench::Rival fixed_work() {
-  return {kWasm ? "fixed work in WebAssembly" : "fixed work", bench::at_least(1), fixed_work_ms};
-}
+// No ratio to other work holds on every machine, so a frame can only be slower than that of another build.
+bench::Rival earlier_commit() { return {"an earlier commit", bench::at_least(1)}; }
 
 // Returns the time of draw() after each of the next events. The event itself does not count.
 double moving_ms(viz::App& app, std::int64_t from_us) {
@@ -235,7 +212,8 @@ void measure_load(const Load& load, bench::Goal goal, bench::Report& report, int
       if (!wanted(tab)) continue;
       click(app, std::string("tab.") + tab);
       const std::string picture = what + tab;
-      report.compare({picture, "ms", goal}, [&] { return moving_ms(app, load.end_us()); }, {fixed_work()});
+      report.compare({picture, "ms", goal}, [&] { return moving_ms(app, load.end_us()); },
+                     {earlier_commit()});
       report.add({picture + ", unchanged", "ms", goal, unchanged_ms(app, repeats)});
       report.add({picture + ", unchanged, allocations", "", bench::at_most(0), allocations(app)});
     }
@@ -299,8 +277,92 @@ void measure_comparison(bench::Report& report) {
     for (int i = 0; i < kPictures; ++i) draw(app);
     return 1000 * (bench::cpu_seconds() - start) / kPictures;
   };
-  report.compare({metric, "ms", bench::lower()}, [&] { return playing_ms(true); },
-                 {{"one run", bench::at_least(1 / 2.2), [&] { return playing_ms(false); }}, fixed_work()});
+  report.compare(
+      {metric, "ms", bench::lower()}, [&] { return playing_ms(true); },
+      {{"one run", bench::at_least(1 / 2.2), [&] { return playing_ms(false); }}, earlier_commit()});
+}
+
+double ms_of(const std::function<void()>& work) {
+  const double start = bench::cpu_seconds();
+  work();
+  return 1000 * (bench::cpu_seconds() - start);
+}
+
+// From a command to the frame that shows its result.
+double gesture_ms(viz::App& app, const std::function<void()>& gesture) {
+  return ms_of([&] {
+    gesture();
+    draw(app);
+    while (app.opening().is_busy() || app.workbench().is_loading() || app.seeking()) draw(app);
+    draw(app);
+  });
+}
+
+// An hour of 15 servers, with ten writes a second.
+void measure_long_document(bench::Report& report) {
+  const std::string what = "a loaded hour: ";
+  if (!report.wants(what)) return;
+  const Context context;
+  viz::Host host = host_with_all_controls();
+  host.now_s = bench::cpu_seconds;
+  viz::App app(host);
+  lab::KeptSession session{"hour", false, false, {}, {}, {}};
+  session.scenario =
+      lab::parse_scenario("hour.json", R"({"raftarium": 8, "title": "An hour", "duration": "60m",
+      "cluster": {"members": 15}, "actions": [
+      {"at": "1s", "do": "load", "key": "k", "keys": 5, "count": 35000, "clients": 1, "every": "100ms"}]})")
+          .value();
+  session.branches = lab::Timeline(session.scenario).kept();
+  session.branches.time_us = session.branches.all.front().end_us = 3'590'000'000;
+  double longest_ms =
+      ms_of([&] { CHECK(app.open_text("hour.json", to_json(session)).ok(), "no session"); });
+  double total_ms = longest_ms;
+  for (double frame_ms = 0; app.opening().is_busy(); total_ms += frame_ms)
+    longest_ms = std::max(longest_ms, frame_ms = ms_of([&] { draw(app); }));
+  report.add({what + "opening", "ms", {}, total_ms});
+  report.add({what + "opening, longest frame", "ms", bench::at_most(50), longest_ms});
+  const auto add = [&](const char* gesture, const std::function<void()>& does) {
+    report.add({what + gesture, "ms", bench::at_most(100), gesture_ms(app, does)});
+  };
+  const auto write = [&] { app.act({.kind = sim::Command::Kind::Put, .key = "x", .value = "1"}); };
+  const auto step_back = [&] { app.workbench().timeline().step_back(); };
+  add("a write", write);
+  add("Undo", [&] { app.steer(viz::cmd::Undo{}); });
+  add("Redo", [&] { app.steer(viz::cmd::Redo{}); });
+  add("a step back", step_back);
+  add("a new branch", write);
+  add("another branch", [&] { app.workbench().timeline().switch_branch(0); });
+  add("to the start and back", [&] {
+    app.seek(0);
+    app.seek(session.branches.time_us);
+  });
+  constexpr int kBranches = 50;
+  const auto bytes = bench::heap::bytes_kept_by([&] {
+    for (int i = 0; i < kBranches; ++i) {
+      for (int steps = 0; steps < 3; ++steps) step_back();
+      gesture_ms(app, write);
+    }
+  });
+  report.add({what + "memory of a branch", "KiB", bench::at_most(512),
+              static_cast<double>(bytes) / 1024 / kBranches});
+}
+
+void measure_board(bench::Report& report) {
+  const std::string metric = "a move on the open board after 1,600 moves";
+  if (!report.wants(metric)) return;
+  const Context context;
+  viz::App app(host_with_all_controls());
+  const auto move_ms = [&](int moves) {
+    std::string link = "?answer=invent-attack&moves=put.S1";
+    for (int i = 0; i < moves / 2; ++i) link += i % 10 == 0 ? "-put.S1-put.S1" : "-crash.S3-restart.S3";
+    gesture_ms(app, [&] { CHECK(app.open_link(link).ok(), link); });
+    const double ms =
+        gesture_ms(app, [&] { app.act({.kind = sim::Command::Kind::Put, .node = raft::NodeId(1)}); });
+    CHECK(std::cmp_equal(app.workbench().chrome().card->puzzle->made.size(), moves + 2), app.notice());
+    return ms;
+  };
+  report.compare({metric, "ms", bench::at_most(100)}, [&] { return move_ms(1600); },
+                 {{"one after 40", bench::at_least(1), [&] { return move_ms(40); }}});
 }
 
 constexpr std::string_view kQuestion =
@@ -394,6 +456,8 @@ int main(int argc, char** argv) {
                options->repeats);
   for (const char* name : {"split_brain", "nemesis", "fifty_clients"}) measure_change(name, report);
   measure_comparison(report);
+  measure_long_document(report);
+  measure_board(report);
   measure_search(report, options->repeats);
   return report.finish();
 }

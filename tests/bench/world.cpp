@@ -181,13 +181,13 @@ void measure_undo(Report& report) {
   const lab::TimelineState after = timeline.state();
   const auto undo_and_redo = [&] {
     const double began = cpu_seconds();
-    timeline.revert(before);
-    timeline.revert(after);
+    timeline.revert(before).finish();
+    timeline.revert(after).finish();
     return (cpu_seconds() - began) * 1e3;
   };
   const auto play = [&] {
     const double began = cpu_seconds();
-    const lab::Timeline again(after);
+    lab::Timeline(scenario).revert(after).finish();
     return (cpu_seconds() - began) * 1e3;
   };
   report.compare({metric, "ms", lower()}, undo_and_redo,

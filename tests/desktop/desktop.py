@@ -222,19 +222,23 @@ def test_a_speed_does_not_cancel_the_way_to_the_end_of_a_recording(open_window, 
 
 
 def test_responds_while_a_long_link_opens(open_window, programs, tmp_path):
-    def notice(words):
-        return desktop.until(words, lambda s: words in s["view"]["notice"])
+    def opening():
+        return desktop.until("its progress", lambda s: "opening.progress" in s["regions"])
 
     too_long = busy_link(programs, tmp_path, 600)
     desktop = open_window(too_long.read_text().strip())
-    notice("Opening the link")
-    notice("at most 2,000,000 events")
+    opening()
+    desktop.until("the refusal", lambda s: "at most 2,000,000 events" in s["view"]["notice"])
     desktop.drop(too_long, "gallery.field")
-    notice("Opening the link")
-    desktop.drop(scenario("split_brain"), "gallery.field")
-    desktop.until("the work ends", lambda s: s["view"]["scenario"] == "split_brain" and not s["view"]["notice"])
+    opening()
+    desktop.picture("desktop_opening")
+    desktop.drop(scenario("split_brain"), "opening.progress")
+    desktop.until("the work ends", lambda s: s["view"]["scenario"] == "split_brain" and "member.1" in s["regions"])
+    desktop.drop(too_long, "member.1")
+    opening()
+    desktop.click("opening.cancel")
+    assert desktop.until("it is cancelled", lambda s: "member.1" in s["regions"])["view"]["scenario"] == "split_brain"
     desktop.drop(busy_link(programs, tmp_path, 10), "member.1")
-    assert notice("Opening the link")["view"]["scenario"] == "split_brain"
     desktop.until("it is open", lambda s: s["frame"]["title"] == "Busy" and s["frame"]["time_us"] == 10_000_000)
 
 
@@ -276,6 +280,18 @@ def test_comes_back_with_all_branches(open_window):
     desktop.start_again()
     after = desktop.until("both branches", lambda s: len(s["frame"]["branches"]) == 2)["frame"]
     assert (after["digest"], after["branches"]) == (before["digest"], before["branches"])
+
+
+def test_comes_back_with_its_assignment(open_window):
+    desktop = open_window("?set=chapter:invent_raft&turns=points")
+    desktop.until("the question for the ID", lambda s: "hand_in.student" in s["regions"])
+    desktop.click("hand_in.student")
+    desktop.xdotool("type", "ada")
+    desktop.click("hand_in.me")
+    desktop.until("Submit", lambda s: "hand_in" in s["regions"] and "hand_in.me" not in s["regions"])
+    desktop.settled()
+    desktop.start_again()
+    desktop.until("Submit again", lambda s: "hand_in" in s["regions"])
 
 
 def test_remembers_all_controls(open_window):

@@ -252,3 +252,15 @@ def test_share_warns_of_what_would_fail(call):
     exercise = read_json(EXERCISE)
     del exercise["solution"]["do"][1:]
     call(["share", write("broken.json", exercise)], 0, "fails `raftarium exercise check`")
+
+
+@pytest.mark.parametrize("duration, members", [("60m", 15), ("45m", 15), ("60m", 13)])
+def test_an_exercise_that_takes_too_long_is_refused(call, duration, members):
+    exercise = read_json(EXERCISE)
+    exercise["scenario"] = {**SHORT, "duration": duration, "cluster": {"members": members, "dialect": "paper"}}
+    call(["exercise", "check", write("long.json", exercise)], 1, 'shorten its "duration"')
+
+
+def test_a_huge_file_is_not_taken_for_a_link(call):
+    done = call(["open", write("huge.json", " " * 50_000_000)], 2, "huge.json", "got 50000000")
+    assert "copied completely" not in done.stderr

@@ -174,9 +174,9 @@ test('a link that replaces another while the page is loading is the one that ope
   const [short, tooLong] = [busyLink(1), busyLink(600)];
   const lab = await open('?scenario=split_brain&paused');
   await lab.page.goto(lab.origin + tooLong);
-  await lab.page.getByText('Opening the link').waitFor();
+  await lab.page.waitForFunction(() => window.raftarium?.frame().regions['opening.progress']);
   await lab.page.goto(lab.origin + short);
-  await lab.ready();
+  await lab.until('it is open', ({ frame, regions }) => frame?.title === 'Busy' && !regions['opening.progress']);
   const { title, time_us } = await lab.frame();
   assert.deepEqual([title, time_us], ['Busy', 1_000_000]);
   assert.doesNotMatch((await lab.view()).notice, /at most/);

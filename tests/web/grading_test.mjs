@@ -30,6 +30,9 @@ test('a roster and an archive become a table', async ({ open, picture }) => {
   await page.waitForSelector('#grading-told >> text=Week 3 Raft (90344)');
   await picture(lab, 'page-grading');
   assert.match(await saved(page, '#grading-save'), /"Lovelace, Ada",8813,0012002,[^,]*,CS 440-01,3,/);
+  await page.fill('#grading-points', '2.5');
+  await page.press('#grading-points', 'Enter');
+  await page.waitForSelector('#grading-table >> text=2.50');
 
   await page.fill('#grading-set', '?set=longest_lgo');
   await page.press('#grading-set', 'Enter');
@@ -53,6 +56,13 @@ test('a link opens the dialog, and files are added one by one', async ({ open })
     await page.setInputFiles('#grading-files', file);
   }
   await page.waitForSelector('#grading >> text=Submission files: 3.');
+});
+
+test('a roster alone asks for the submissions', async ({ open }) => {
+  const { page } = await open('?scenario=first_election');
+  const buffer = Buffer.from('id,name\n1,Ada\n');
+  await page.setInputFiles('#files', { name: 'class.csv', mimeType: 'text/csv', buffer });
+  await page.waitForSelector('#grading-told >> text=Add the submissions');
 });
 
 test('a submission of an earlier release is shown with its exercise of that time', async ({ open }) => {

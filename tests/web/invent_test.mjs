@@ -162,7 +162,7 @@ test('reading on and an anchor unfold later rounds, but do not count as solving'
   await page.locator('#invent-own-term.current').waitFor();
   assert.equal((await unfolded(page)).at(-1), 'invent-own-term');
   assert.ok(Math.abs((await page.locator('#invent-own-term').boundingBox()).y) < 50);
-  assert.equal(await page.evaluate("localStorage.getItem('raftarium.lessons')"), null);
+  assert.equal(await page.evaluate("localStorage.getItem('raftarium.record of ')"), null);
 });
 
 test('the open board is in the laboratory, and can be won with a rule off', async (tools) => {

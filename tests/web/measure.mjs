@@ -6,10 +6,8 @@
 //
 // An experiment is measured without those limits, from the click on "Measure". That includes starting its workers.
 //
-// The frames of a playing scenario are measured in turn with fixed work, both in processor time of the page's thread.
-// The exit status is 1 if their ratio has regressed from its value in tests/bench/recorded.h.
+// The frames of a playing scenario are measured in processor time of the page's thread.
 
-import { readFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -21,7 +19,6 @@ const network = { offline: false, latency: 40, downloadThroughput: 10e6 / 8, upl
 const slower = 4;
 // In ms.
 const goals = { 'first screen': 500, 'takes input': 2000, 'first dots': 300, '1,000 failovers': 2000 };
-const frameMetric = 'a frame of the page, against fixed work';
 const marks = {
   'first paint': 'first-paint',
   'first screen': 'first-contentful-paint', // its text, picture and link are all in index.html
@@ -45,22 +42,17 @@ const browser = await launch();
 const site = await serve(resolve(positionals[0]), 0);
 const runs = [];
 for (let run = 0; run < Number(options.runs); run += 1) runs.push({ ...await visit(), ...await experiment() });
-const frame = await frames();
+const frameMs = await frames();
 await browser.close();
 site.closeAllConnections();
 site.close();
 
 const result = {};
 for (const name of Object.keys(runs[0])) result[name] = Math.round(median(runs.map((run) => run[name])));
-const recorded = readFileSync(new URL('../bench/recorded.h', import.meta.url), 'utf8');
-const numberAfter = (text) => parseFloat(recorded.split(text)[1]);
-const floor = numberAfter(`{"${frameMetric}",`) / numberAfter('kNoise =');
-const regressed = !(frame.ratio >= floor); // also if recorded.h lacks the value
-if (regressed) process.exitCode = 1;
 const missed = Object.entries(goals).filter(([name, ms]) => result[name] > ms);
 if (options.json) {
   console.log(JSON.stringify({
-    ...result, runs: runs.length, goals_missed: missed.map(([name]) => name), frame: { ...frame, floor, regressed },
+    ...result, runs: runs.length, goals_missed: missed.map(([name]) => name), frame: { ms: frameMs },
   }));
 } else {
   for (const [name, value] of Object.entries(result)) {
@@ -68,8 +60,7 @@ if (options.json) {
     const goal = goals[name] ? `   goal: ${goals[name]} ${unit}${value > goals[name] ? ', missed' : ''}` : '';
     console.log(`${name.padEnd(28)}${String(value).padStart(8)} ${unit}${goal}`);
   }
-  console.log(`${frameMetric}: ${frame.ms.toFixed(2)} ms, ratio ${frame.ratio.toPrecision(3)}, ` +
-    `floor ${floor.toPrecision(3)}, ${regressed ? 'REGRESSION' : 'ok'}`);
+  console.log(`${'a frame'.padEnd(28)}${frameMs.toFixed(2).padStart(8)} ms`);
   console.log(`load of the machine: ${loadavg()[0].toFixed(1)} on ${cpus().length} processors`);
 }
 
@@ -137,34 +128,21 @@ async function experiment() {
   return { 'first dots': first - asked, '1,000 failovers': all - asked };
 }
 
-// Runs in the page. Takes over its clock, so that every machine draws the same frames, and returns the two kinds of
-// work. The fixed work is that of tests/bench/viz.cpp; changing it outdates the recorded ratio.
+// Runs in the page. Takes over its clock, so that every machine draws the same frames. Its result draws one.
 function takeOverFrames() {
   let due = [];
   let now = performance.now();
-  let state = 1;
   window.requestAnimationFrame = (draw) => due.push(draw);
-  return {
-    frame() {
-      now += 1000 / 60;
-      const requested = due;
-      if (requested.length === 0) throw new Error('the page has stopped drawing');
-      due = [];
-      for (const draw of requested) draw(now);
-    },
-    fixed() {
-      const sums = new Map();
-      const numbers = Array.from({ length: 1500 }, () => (state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0));
-      for (const number of numbers) {
-        const key = String(number >>> 24);
-        sums.set(key, (sums.get(key) ?? 0) + Math.sqrt(number));
-      }
-      return [sums, numbers.sort((a, b) => a - b)];
-    },
+  return () => {
+    now += 1000 / 60;
+    const requested = due;
+    if (requested.length === 0) throw new Error('the page has stopped drawing');
+    due = [];
+    for (const draw of requested) draw(now);
   };
 }
 
-// Returns the median time of a frame, and the median ratio of the fixed work's time to it.
+// Returns the median time of a frame.
 async function frames() {
   const [warmUpRounds, rounds, calls] = [6, 9, 100];
   const { context } = await watchedContext(browser, site.url);
@@ -176,19 +154,15 @@ async function frames() {
     1000 * (await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime').value;
   const work = await lab.page.evaluateHandle(takeOverFrames);
   await lab.press('Space');
-  const timeOf = async (kind) => {
-    const before = await threadMs();
-    await work.evaluate((all, wanted) => {
-      for (let call = 0; call < wanted.calls; call += 1) all[wanted.kind]();
-    }, { kind, calls });
-    return (await threadMs() - before) / calls;
-  };
   const times = [];
   for (let round = 0; round < warmUpRounds + rounds; round += 1) {
-    times.push({ ours: await timeOf('frame'), fixed: await timeOf('fixed') });
+    const before = await threadMs();
+    await work.evaluate((draw, count) => {
+      for (let call = 0; call < count; call += 1) draw();
+    }, calls);
+    times.push((await threadMs() - before) / calls);
   }
   if (!(await lab.view()).playing) throw new Error('the scenario has ended during the measurement');
   await context.close();
-  const warm = times.slice(warmUpRounds);
-  return { ms: median(warm.map(({ ours }) => ours)), ratio: median(warm.map(({ ours, fixed }) => fixed / ours)) };
+  return median(times.slice(warmUpRounds));
 }

@@ -47,22 +47,23 @@ test('a reload keeps all branches, and so does another visit', async ({ origin, 
   assert.deepEqual(seen(await later.frame()), before);
 });
 
+const fill = () => {
+  for (let size = 4_000_000; size > 0; size = Math.floor(size / 2)) {
+    for (let full = false; !full;) {
+      const name = `another page ${localStorage.length}`;
+      try {
+        localStorage.setItem(name, 'x'.repeat(size));
+      } catch {
+        full = true;
+      }
+    }
+  }
+};
+
 test('a full storage is reported at once, and again only after something was kept', async ({
   origin, context, lab,
 }) => {
   const page = await lab(await context(small), origin, '?scenario=first_election&v=8&t=900000&paused');
-  const fill = () => {
-    for (let size = 4_000_000; size > 0; size = Math.floor(size / 2)) {
-      for (let full = false; !full;) {
-        const name = `another page ${localStorage.length}`;
-        try {
-          localStorage.setItem(name, 'x'.repeat(size));
-        } catch {
-          full = true;
-        }
-      }
-    }
-  };
   const crash = async (server) => {
     await page.press(String(server));
     await page.press('c');
@@ -82,4 +83,19 @@ test('a full storage is reported at once, and again only after something was kep
   await page.page.evaluate(fill);
   await crash(3);
   await page.until('it says so again', isTold);
+});
+
+test('after a failed store, a reload prefers the address to the older session', async ({ origin, context, lab }) => {
+  const page = await lab(await context(small), origin, '?scenario=first_election&v=8&t=900000&paused');
+  await page.press('p');
+  await page.until('it is kept', () => localStorage.getItem('raftarium.session 1') !== null);
+  await page.page.evaluate(fill);
+  const address = page.page.url();
+  await page.press('1');
+  await page.press('c');
+  await page.until('it is told', ({ view, wanted }) =>
+    /is full/.test(view.notice) && location.href !== wanted, address);
+  await page.page.reload();
+  await page.ready();
+  assert.equal((await page.frame()).members[0].process, 'crashed');
 });

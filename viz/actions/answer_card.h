@@ -2,8 +2,11 @@
 // AnswerCard: an answer to a question about Raft, as its panel shows it.
 
 #include <memory>
+#include <string>
 #include <string_view>
+#include <vector>
 
+#include "classroom/catalog/course.h"
 #include "classroom/catalog/reading.h"
 
 namespace raftarium::viz {
@@ -16,7 +19,15 @@ struct AnswerCard : classroom::AnswerPlace {
   std::shared_ptr<const lab::AnswerRunSpec> played_run{};  // PlayedAnswer::spec; null until it has played
   const lab::Answer* linked_from = nullptr;  // the course's answer whose text has led to this round
   lab::SheetRules acting{};                  // in the present step
+  std::string friends_result{};              // on the ending, from a link: see classroom::result_of_story()
 
+  bool is_ending() const { return is_built_in() && answer == classroom::ending_of(*chapter); }
+  // The question, unless that is an ending which praises the wrong reader. `finished`: Chrome::followed.
+  std::string_view heading(const std::vector<std::string>& finished) const {
+    if (is_ending() && !friends_result.empty()) return "A friend has invented Raft";
+    if (is_ending() && !classroom::has_played_story(finished)) return "Where the ten rounds lead";
+    return answer->question;
+  }
   bool is_built_in() const { return reading == nullptr || reading->own == nullptr; }
   // Another answer of its reading, or else of the course.
   classroom::AnswerPlace find(std::string_view id) const {

@@ -75,6 +75,7 @@ struct Card {
     bool is_rule_off = false;
     bool is_for_stranger = false;  // the reader has played none of the rounds
     std::string argument{};        // why it cannot be won, or why it can
+    bool can_undo = false;         // even without moves
     bool warns = false;            // a server without a confirmed write could win
   };
   std::uint64_t id = 0;   // unique
@@ -164,6 +165,7 @@ struct Chrome {
   SettingsAccess settings;
   std::optional<Card> card;
   std::string student;                // the id under which exercises are done; may be empty
+  std::string replaced_student;       // the one before, if it had work and was typed over; it may be a typo
   std::vector<std::string> done;      // names of solved exercises
   std::vector<std::string> tried;     // names of exercises with work to hand in, solved or not
   std::vector<std::string> late;      // of those that can earn nothing, because the first answer counts

@@ -123,11 +123,12 @@ struct OpenSession { std::size_t number; };  // in the store (session_store.h)
 struct ChooseFiles {};
 struct ShareAssignment {};
 struct SetStudent { std::string id; };
+struct CorrectStudent {};  // Chrome::replaced_student was a typo
 struct SwitchStudent {};
 struct Submit { bool as_link = false; };
 using Opening = std::variant<OpenScenario, OpenExperiment, OpenAnswer, OpenLesson, OpenExercise, OpenSession,
-                             ChooseFiles, ShareAssignment, SetStudent, SwitchStudent, Submit, FileCommand,
-                             OpenCourseItem, ShowMechanism>;
+                             ChooseFiles, ShareAssignment, SetStudent, CorrectStudent, SwitchStudent, Submit,
+                             FileCommand, OpenCourseItem, ShowMechanism>;
 
 enum class CardButton : std::uint8_t { Next, Back, Leave, Hint, StartOver, GiveUp, ShowMe };
 struct ChooseAnswer { std::size_t index; };

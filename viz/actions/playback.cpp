@@ -35,24 +35,19 @@ void Playback::slow_down(std::int64_t left_us, double least_s) {
 }
 
 void Playback::aim_at(const lab::Timeline& timeline, std::int64_t stop_us, double most_s, double least_s) {
-  if (lacks_aim(stop_us)) aim_in_parts(lab::Timeline(timeline.state()), stop_us, most_s, least_s).finish();
+  if (lacks_aim(stop_us)) aim_in_parts(timeline.copy(), stop_us, most_s, least_s).finish();
 }
 
 lab::Resumable<> Playback::aim_in_parts(lab::Timeline copy, std::int64_t stop_us, double most_s,
                                         double least_s) {
   constexpr double kTrialFrameS = 0.1;
   constexpr int kMaxTrialFrames = 600;
-  constexpr std::uint64_t kStepsAtOnce = 1000;
   AutoSpeed trial;
   int frames = 0;
   for (; copy.now_us() < stop_us && frames < kMaxTrialFrames; ++frames) {
     const std::int64_t to_us = std::min<std::int64_t>(
         stop_us, copy.now_us() + std::llround(trial.advance(copy, kTrialFrameS, stop_us)));
-    for (bool has_arrived = false; !has_arrived;) {
-      const std::uint64_t before = copy.world().steps();
-      has_arrived = copy.run_until(to_us, kStepsAtOnce);
-      co_yield 2 * (copy.world().steps() - before);  // `trial` has looked ahead at them too
-    }
+    co_await copy.run_until_in_parts(to_us);
   }
   auto_ = {};
   const double trial_s = std::max(1, frames) * kTrialFrameS;

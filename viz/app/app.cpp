@@ -24,10 +24,33 @@ App::App(Host host) : host_(std::move(host)), ui_(load_fonts()) {
   bench_.selection().all_controls = host_.kept && host_.kept(kControlsKey) == "all";
   ui_.open_manual = host_.open_manual;
   ui_.open_url = host_.open_url;
+  bench_.frame_budget().now_s = host_.now_s;
   work_.load();
 }
 
+base::Status App::opened(base::Status result) {
+  if (result) opening().cancel();
+  sharing_.tell_changes();
+  return result;
+}
+
+base::Status App::begin_opening(Opener::Job job) {
+  work_.set_following_link(true);
+  base::Status begun = opening().begin(std::move(job));
+  wake();
+  return opening().is_busy() ? begun : opened(std::move(begun));
+}
+
+void App::continue_opening(double real_s) {
+  opening().advance(real_s);
+  if (opening().is_busy()) return;
+  bench_.notices().report(opening().result());
+  if (bench_.has_cluster()) bench_.refresh();
+  sharing_.tell_changes();
+}
+
 void App::close() {
+  opening().cancel();
   sessions_.leave();
   sessions_.set_place({});
   bench_.clear();
@@ -52,6 +75,7 @@ void App::show_again(const std::string& view) {
 }
 
 void App::receive(std::unique_ptr<FullScreenView> view) {
+  if (view != nullptr) opening().cancel();
   view_ = std::move(view);
   bench_.notices().dismiss();
   ui_.clear_focus();
@@ -60,9 +84,11 @@ void App::receive(std::unique_ptr<FullScreenView> view) {
 
 std::string App::link_to_task(bool has_file) const {
   const Activity::Task task = bench_.activity().task();
-  const auto brings = has_file ? std::string() : imported_.link_to({task.name});
-  return brings ? "?" + std::string(task.kind) + "=" + base::query_encoded(task.name) +
-                      bench_.activity().position_in_link() + *brings
+  const auto brings = has_file ? std::string() : imported_.link_to(task.name, chrome_.set);
+  // The assignment comes back with its task.
+  const std::string set = chrome_.set && !has_file ? "&" + to_link(*chrome_.set).substr(1) : "";
+  return brings ? "?" + std::string(task.word()) + "=" + base::query_encoded(task.name) +
+                      bench_.activity().position_in_link() + set + *brings
                 : "";
 }
 
@@ -73,13 +99,14 @@ base::Status App::restore(lab::KeptSession session, const SessionStore::Place& p
         resume(entry.place.number))
       return {};
   }
-  return opened(opener_.continue_session(std::move(session), place));
+  return begin_opening(opener_.continue_session(std::move(session), place));
 }
 
-HistoryEntry::Outcome App::visit(const HistoryEntry& entry) {
-  const HistoryEntry::Outcome outcome = opener_.visit(entry);
-  if (outcome == HistoryEntry::Outcome::Welcomed) welcome();
-  return opened(outcome);
+void App::visit(const HistoryEntry& entry) {
+  static_cast<void>(begin_opening(opener_.visit(entry)));  // it reports its errors by itself
+  if (opening().is_busy() || visited() != HistoryEntry::Outcome::Welcomed) return;
+  welcome();
+  sharing_.tell_changes();
 }
 
 std::string App::title() {
@@ -123,14 +150,20 @@ bool App::has_dialog() const {
 bool App::wants_frame() const {
   const bool plays = bench_.has_cluster() && !view_ && bench_.screen().playback().playing();
   const bool loads = bench_.is_loading() && !view_ && !has_dialog();
-  return plays || loads || seeking() || pacer_.is_awake() || input_waits();
+  return plays || loads || bench_.opening().is_busy() || seeking() || pacer_.is_awake() || input_waits();
 }
 
 void App::draw(double real_s) {
   picture_memory::begin();
   pacer_.begin_picture(real_s);
   bench_.notices().advance(real_s);
-  if (view_) {
+  if (opening().is_busy()) continue_opening(real_s);
+  if (opening().has_lasted() || (opening().is_busy() && !bench_.has_cluster())) {
+    if (draw_cover(opening(), real_s).leaves) {
+      opening().cancel();
+      say(opening().result().error().message, false);
+    }
+  } else if (view_) {
     draw_view(real_s);
   } else {
     draw_laboratory(real_s);
@@ -158,7 +191,8 @@ void App::draw_laboratory(double real_s) {
   rules_.advance();
   verdicts_.follow();
   checker_.follow();
-  bench_.advance(real_s, has_dialog());
+  if (!opening().is_busy()) bench_.advance(real_s, has_dialog());
+  if (!opening().is_busy() && !bench_.is_loading()) work_.set_following_link(false);
   if (bench_.has_cluster()) views_.follow();
   const bool is_of_runs = is_about_runs(bench_.view());
   chrome_.can_search = host_.search && is_of_runs && !is_led() && !chrome_.set;  // it would solve the tasks
@@ -196,10 +230,15 @@ void App::draw_laboratory(double real_s) {
   sharing_.tell_changes();
 }
 
-void App::draw_view(double real_s) {
+DrawResult App::draw_cover(FullScreenView& view, double real_s) {
   DrawResult result =
-      draw_whole(*view_, ui_, chrome_, {appearance_.theme(), appearance_.reduced_motion(), real_s});
+      draw_whole(view, ui_, chrome_, {appearance_.theme(), appearance_.reduced_motion(), real_s});
   pacer_.end_picture(frame().version);
+  return result;
+}
+
+void App::draw_view(double real_s) {
+  DrawResult result = draw_cover(*view_, real_s);
   if (result.leaves) view_.reset();
   if (result.leaves || result.moves) wake();
   if (result.scenario) {

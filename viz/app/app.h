@@ -34,18 +34,22 @@ class App : public CommandSink {
 
   // Opening.
   base::Status open(const std::string& name) { return opened(opener_.open_built_in(name)); }
+  // These, resume() and restore() may return success while a long document is still being simulated: see Opening.
   base::Status open_text(const std::string& name, const std::string& text) {
-    return opened(opener_.open_text(name, text));
+    return begin_opening(opener_.open_text(name, text));
   }
-  base::Status open_link(const std::string& link) { return opened(opener_.open_link(link)); }
-  bool prepare_link(const std::string& link) { return opener_.prepare_link(link); }
-  HistoryEntry::Outcome visit(const HistoryEntry& entry);
+  base::Status open_link(const std::string& link) { return begin_opening(opener_.open_link(link)); }
+  void visit(const HistoryEntry& entry);
+  HistoryEntry::Outcome visited() const { return opener_.visited(); }
+  Opening& opening() { return bench_.opening(); }
   // A built-in one by its name, or a link.
   base::Status open_experiment(const std::string& name) {
     return opened(views_.open_experiment("experiment", name));
   }
   // The first visit. With reduced motion, its cluster waits for a click.
   void welcome() { tasks_.welcome(appearance_.reduced_motion()); }
+  // Only the assignment that a link names, and the tasks that it contains.
+  base::Status open_assignment(const std::string& link) { return opener_.import_tasks(link); }
   base::Status open_lesson(const std::string& name) { return opened(tasks_.open_lesson(name)); }
   base::Status open_exercise(const std::string& name, bool anew = false) {
     return opened(tasks_.open_exercise(name, anew));
@@ -56,7 +60,7 @@ class App : public CommandSink {
   base::Status reopen_lesson(const std::string& name, const std::string& markdown) {
     return opened(opener_.reopen_lesson(name, markdown));
   }
-  bool resume(std::size_t number) { return opened(opener_.resume(number)); }
+  bool resume(std::size_t number) { return begin_opening(opener_.resume(number)).ok(); }
   void look_as(const std::string& query) {
     opener_.look_as(query);
     sharing_.tell_changes();
@@ -141,14 +145,13 @@ class App : public CommandSink {
   }
 
  private:
-  template <class Result>
-  Result opened(Result result) {
-    sharing_.tell_changes();
-    return result;
-  }
+  base::Status opened(base::Status result);
+  base::Status begin_opening(Opener::Job job);
+  void continue_opening(double real_s);
   bool has_dialog() const;
   KeyScope take_keys();
   void draw_laboratory(double real_s);
+  DrawResult draw_cover(FullScreenView& view, double real_s);
   void draw_view(double real_s);
 
   // Each part may use those above it.
@@ -167,7 +170,7 @@ class App : public CommandSink {
   AnswerRunner answers_{host_, bench_, sessions_, work_};
   ChapterChecker checker_{host_, bench_};
   TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_, answers_, checker_};
-  SubmissionDesk desk_{host_, bench_, work_};
+  SubmissionDesk desk_{host_, bench_, sessions_, work_};
   ScenarioEditor editor_{host_, bench_, catalog_};
   SettingsEditor settings_{bench_};
   Comparer comparer_{chrome_, bench_};

@@ -70,7 +70,7 @@ bool works_while_loading(const Steering& steering) {
 void Dispatcher::run() {
   Workbench& bench = to_.bench;
   const CommandQueue::Batch batch = bench.screen().commands().take();
-  if (batch.empty()) return;
+  if (batch.empty() || bench.opening().is_busy()) return;
   if (to_.host.commanded) to_.host.commanded(batch);
   to_.rules.cancel();
   const bool had_cluster = bench.has_cluster();
@@ -82,7 +82,9 @@ void Dispatcher::run() {
   if (!batch.acts.empty() || !std::all_of(batch.steerings.begin(), batch.steerings.end(), is_setting))
     bench.source().cancel_seek();
   bool pressed_card = false;
+  const bool was_playing = bench.playback().playing();
   for (const Steering& steering : batch.steerings) {
+    if (bench.opening().is_busy()) break;
     if (bench.is_loading() && !works_while_loading(steering)) continue;
     pressed_card = pressed_card || std::holds_alternative<cmd::CardCommand>(steering);
     if (may_edit(steering, bench.is_led())) {
@@ -91,8 +93,11 @@ void Dispatcher::run() {
       dispatch(steering);
     }
   }
+  if (bench.opening().is_busy()) return bench.opening().then([this] { to_.sessions.keep(); });
   if (!batch.acts.empty() && had_cluster && bench.has_cluster() && !bench.is_loading()) act(batch.acts);
-  if (pressed_card || (bench.revision() != revision && bench.is_edited())) to_.sessions.keep();
+  const bool has_paused = was_playing && !bench.playback().playing() && to_.sessions.place().number != 0;
+  if (pressed_card || has_paused || (bench.revision() != revision && bench.is_edited()))
+    to_.sessions.keep();
   bench.refresh();
 }
 
@@ -134,8 +139,8 @@ void Dispatcher::dispatch(const Steering& steering) {
         bench.notices().report(to_.sharing.share_exercise(exercise));
       },
       [&](const cmd::Export& file) {
-        const auto save = [this, file] { to_.sharing.export_file(file.word); };
-        bench.is_loading() ? bench.loader().then(save) : save();
+        if (!bench.is_loading()) return to_.sharing.export_file(file.word);
+        bench.loader().then([this, file] { to_.sharing.export_file(file.word); }, "Nothing was exported.");
       },
       [&](const cmd::ToggleTheme&) { to_.appearance.toggle_theme(); },
       [&](const cmd::ToggleControls&) {
@@ -181,7 +186,10 @@ void Dispatcher::open(const cmd::Opening& command) {
         if (!to_.desk.asks_for_id_first(open.name, !open.asks_for_id))
           notices.report(to_.tasks.open_exercise(open.name, true));
       },
-      [&](const cmd::OpenSession& open) { to_.opener.resume(open.number); },
+      [&](const cmd::OpenSession& open) {
+        static_cast<void>(
+            to_.bench.opening().begin(to_.opener.resume(open.number)));  // it reports by itself
+      },
       [&](const cmd::ChooseFiles&) {
         if (to_.host.choose_files) to_.host.choose_files();
       },
@@ -190,6 +198,7 @@ void Dispatcher::open(const cmd::Opening& command) {
       },
       [&](const cmd::ShareAssignment&) { to_.sharing.share_task_set(); },
       [&](const cmd::SetStudent& student) { to_.desk.set_student(student.id); },
+      [&](const cmd::CorrectStudent&) { to_.desk.correct_student(); },
       [&](const cmd::SwitchStudent&) { to_.desk.switch_student(); },
       [&](const cmd::Submit& submit) { to_.desk.hand_in(submit.as_link); });
 }
@@ -229,7 +238,8 @@ void Dispatcher::seek(const cmd::Move& wanted) {
 }
 
 void Dispatcher::travel(Direction direction) {
-  if (to_.bench.can_travel(direction)) return to_.sessions.travel(direction);
+  if (to_.bench.can_travel(direction))
+    return to_.bench.notices().report(to_.bench.opening().begin(to_.sessions.travel(direction)));
   to_.bench.say(direction == Direction::Back ? "There is nothing to undo." : "There is nothing to redo.",
                 false);
 }

@@ -74,6 +74,8 @@ struct Host {
   std::function<void(const std::string& page)> open_manual;
   // The same for a page of the answers, such as "elections.html#longest-log".
   std::function<void(const std::string& page)> open_chapter;
+  // A steady clock in seconds, by which long simulations are cut into frames. Without it, they are cut by events.
+  std::function<double()> now_s;
   // For tests: called with the commands of a frame, before they are carried out.
   std::function<void(const CommandQueue::Batch& batch)> commanded;
   bool reduced_motion = false;

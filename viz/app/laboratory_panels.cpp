@@ -154,7 +154,7 @@ void LaboratoryPanels::work(const PanelRoom& room) {
   if (room.chrome.view == View::Logs)
     return views_.editor().draw(room.commands, room.ui, room.layout.work, !room.chrome.plays);
   views_.chart().draw(room.selection, room.commands, room.ui, room.layout.work,
-                      bench_.activity().task().kind);
+                      bench_.activity().task().word());
 }
 
 void LaboratoryPanels::run_heading(const PanelRoom& room) {

@@ -1,6 +1,7 @@
 #include "viz/desktop/desktop.h"
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <iostream>
 #include <set>
@@ -56,56 +57,26 @@ class Desktop {
 
   base::Status run(std::int64_t at_us) {
     has_app_ = true;
-    const std::string link = link_in({options_.file});
-    if (app_.prepare_link(link)) {
-      when_prepared(link, [this, at_us] { report(start(at_us)); });
-    } else if (base::Status started = start(at_us); !started) {
-      return started;
-    }
+    if (base::Status opened = open_at_start(); !opened) return opened;
+    app_.opening().then([this, at_us] { apply_options(at_us); });
     window_.run(app_, hooks());
     return {};
   }
 
  private:
-  base::Status start(std::int64_t at_us) {
-    if (base::Status opened = open_at_start(); !opened) return opened;
+  void apply_options(std::int64_t at_us) {
     if (options_.nonstop) app_.set_nonstop();
     if (options_.present) app_.present();
     if (options_.paused && !app_.is_led()) app_.set_playing(false);
     if (options_.speed > 0) app_.workbench().playback().set_speed(nearest_speed(options_.speed));
     if (at_us > 0) app_.seek(at_us);
-    return {};
   }
 
-  // A long document is played between frames. The user ends that by opening something else, or by an edit.
-  void when_prepared(const std::string& link, std::function<void()> open) {
-    const std::uint64_t mine = ++openings_;
-    if (!app_.prepare_link(link)) return open();
-    const auto place = [this] {
-      const Workbench& bench = app_.workbench();
-      // The welcome screen starts its cluster again by itself.
-      const bool welcomes = bench.chrome().card && bench.chrome().card->shape == Card::Shape::Welcome;
-      return std::pair(welcomes ? 0 : bench.revision(), app_.cover());
-    };
-    window_.between_frames([=, this, before = place(), open = std::move(open)] {
-      if (mine != openings_) return false;
-      const bool is_wanted = place() == before;
-      if (app_.prepare_link(is_wanted ? link : "")) return true;
-      if (is_wanted) open();
-      return false;
-    });
-  }
-
-  void open(const std::vector<std::string>& names) {
-    when_prepared(link_in(names), [this, names] { report(documents_.open(names)); });
-  }
+  void open(const std::vector<std::string>& names) { report(documents_.open(names)); }
 
   void paste() {
-    const std::optional<std::string> text = pasted_document(app_);
-    if (!text) return;
-    when_prepared(*text, [this, text] {
+    if (const std::optional<std::string> text = pasted_document(app_))
       report(lab::is_any_link(*text) ? app_.open_link(*text) : app_.open_text("pasted", *text));
-    });
   }
 
   Host host() {
@@ -113,6 +84,9 @@ class Desktop {
     host.dark = !options_.light;
     host.reduced_motion = options_.still;
     host.save = save_;
+    host.now_s = [] {
+      return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
+    };
     host.share = [this](const std::string& link) { share(link); };
     host.copy = [this](const std::string& text) { app_.copied(window_.copy(text)); };
     host.file = [this](const FileCommand& command) { carry_out(command); };
@@ -281,7 +255,10 @@ class Desktop {
   void keep(const std::string& name, const std::string& text) {
     if (name.starts_with("visit ")) return;  // kept in memory only
     const base::Status written = state_.write(name, text);
-    if (written) return void(unstored_.erase(name));
+    if (written) {
+      unstored_.erase(name);
+      return;
+    }
     if (!unstored_.insert(name).second || unstored_.size() > 1) return;
     const std::string message = "Your work is not stored: " + written.error().message;
     std::cerr << "raftarium-desktop: " << message << '\n';
@@ -309,7 +286,6 @@ class Desktop {
   };
   std::set<std::string> unstored_;               // names whose last write has failed
   std::uint64_t listed_at_ = ~std::uint64_t{0};  // Window::handled() when the recent files were listed
-  std::uint64_t openings_ = 0;                   // of files and links so far
   bool has_app_ = false;                         // App's constructor may already store something
   Searcher searcher_{news_, search_on_all_cores};
   Searcher checker_{news_, [](const std::string& request, const Searcher::GoOn& go_on) {

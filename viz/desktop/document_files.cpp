@@ -50,8 +50,8 @@ DocumentFiles::Record& DocumentFiles::current() {
   const Activity::Task task = bench.activity().task();
   // A lesson opens several clusters, and the one that the user keeps afterwards is not the lesson's file.
   const std::string key = bench.is_led()
-                              ? "?" + std::string(task.kind) + "=" + base::query_encoded(task.name)
-                          : bench.has_cluster() ? std::to_string(bench.document().serial)
+                              ? "?" + std::string(task.word()) + "=" + base::query_encoded(task.name)
+                          : bench.has_cluster() ? std::to_string(bench.serial())
                                                 : "";
   if (key != key_) {
     app_.file_menu().prompt = {};
@@ -101,7 +101,7 @@ void DocumentFiles::update() {
   Record& record = current();
   if (key_.starts_with("?lesson=") && !record.path.empty()) {
     lesson_key_ = key_;
-    lesson_serial_ = bench.document().serial;
+    lesson_serial_ = bench.serial();
   } else if (key_ != std::to_string(lesson_serial_) || !record.path.empty()) {
     lesson_key_.clear();
   }
@@ -129,41 +129,47 @@ Workspace DocumentFiles::workspace(const Record& record) const {
   } else {
     now.session = lab::to_json(session);
     if (!bench.is_led()) now.view = view_in_link(bench.selection());
+    if (bench.is_led() && bench.chrome().set) now.link = app_.link_to_task(false);
   }
   return now;
 }
 
 base::Status DocumentFiles::open(const std::vector<std::string>& names) {
-  const Workbench& bench = app_.workbench();
-  const auto serial = [&] { return bench.has_cluster() ? bench.document().serial : 0; };
+  const auto serial = [this] { return app_.workbench().has_cluster() ? app_.workbench().serial() : 0; };
   const std::uint64_t serial_before = serial();
   const FullScreenView* const cover_before = app_.cover();
   const std::string path = lasting_path(names.front());
   const std::uint64_t digest = digest_of_text(text_on_disk(path));
   if (base::Status opened = services_.open(names); !opened) return opened;
-  if (names.size() == 1 && !path.empty()) services_.add_recent(path);
-  if (serial() != serial_before) {
-    Record& record = current();
-    record.path = path;
-    record.digest = digest;
-    record.saved = bench.document();
-  } else if (app_.cover() != cover_before) {
-    logs_view_ = app_.cover();
-    logs_.clear();
-    for (const std::string& name : names) logs_.push_back(lasting_path(name));
-    std::erase(logs_, "");
-  } else if (app_.is_covered()) {
-    app_.receive(nullptr);  // a table of logs has joined the open document
-  }
-  update();
+  app_.opening().then([=, this] {
+    if (names.size() == 1 && !path.empty()) services_.add_recent(path);
+    if (serial() != serial_before) {
+      Record& record = current();
+      record.path = path;
+      record.digest = digest;
+      record.saved = app_.workbench().document();
+    } else if (app_.cover() != cover_before) {
+      logs_view_ = app_.cover();
+      logs_.clear();
+      for (const std::string& name : names) logs_.push_back(lasting_path(name));
+      std::erase(logs_, "");
+    } else if (app_.is_covered()) {
+      app_.receive(nullptr);  // a table of logs has joined the open document
+    }
+    update();
+  });
   return {};
 }
 
 base::Result<bool> DocumentFiles::reopen(const Workspace& workspace) {
   base::Status opened = reopen_document(workspace);
-  if (opened && !workspace.logs.empty()) opened = open(workspace.logs);
+  if (opened && !workspace.logs.empty() && app_.opening().is_busy()) {
+    app_.opening().then([this, logs = workspace.logs] { app_.workbench().notices().report(open(logs)); });
+  } else if (opened && !workspace.logs.empty()) {
+    opened = open(workspace.logs);
+  }
   if (!opened) return opened.error();
-  return app_.workbench().has_cluster() || app_.is_covered();
+  return app_.workbench().has_cluster() || app_.is_covered() || app_.opening().is_busy();
 }
 
 base::Status DocumentFiles::reopen_document(const Workspace& workspace) {
@@ -184,17 +190,20 @@ base::Status DocumentFiles::reopen_document(const Workspace& workspace) {
     return workspace.link.empty() ? base::Status() : app_.open_link(workspace.link);
   auto session = lab::read_session("workspace", workspace.session);
   if (!session) return session.error();
+  if (!workspace.link.empty()) app_.workbench().notices().report(app_.open_assignment(workspace.link));
   if (base::Status restored = app_.restore(std::move(*session), workspace.place); !restored)
     return restored;
-  app_.look_as(workspace.view);
-  Record& record = current();
-  record.path = workspace.file;
-  record.digest = workspace.digest;
-  record.saved = app_.workbench().document();
-  if (workspace.is_unsaved || differs) record.saved.reset();
-  if (!from_file)
-    app_.say("This is " + record.name() + " as you left it. " + from_file.error().message, true);
-  update();
+  app_.opening().then([=, this] {
+    app_.look_as(workspace.view);
+    Record& record = current();
+    record.path = workspace.file;
+    record.digest = workspace.digest;
+    record.saved = app_.workbench().document();
+    if (workspace.is_unsaved || differs) record.saved.reset();
+    if (!from_file)
+      app_.say("This is " + record.name() + " as you left it. " + from_file.error().message, true);
+    update();
+  });
   return {};
 }
 

@@ -10,7 +10,6 @@
 #include "viz/actions/link_view.h"
 #include "viz/actions/log_table.h"
 #include "viz/desktop/follower.h"
-#include "viz/desktop/save_plan.h"
 #include "viz/watch/watch.h"
 
 namespace raftarium::viz {
@@ -51,11 +50,6 @@ base::Status follow_files(App& app, const std::vector<std::string>& names,
   if (!follower->complaints().empty()) return base::Error{follower->complaints().front()};
   app.receive(make_followed(std::move(follower)));
   return {};
-}
-
-std::string link_in(const std::vector<std::string>& names) {
-  if (names.size() != 1) return {};
-  return is_any_link(names.front()) ? names.front() : text_on_disk(names.front());
 }
 
 std::optional<std::string> pasted_document(const App& app) {

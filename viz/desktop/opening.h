@@ -20,9 +20,6 @@ base::Status open_files(App& app, const std::vector<std::string>& names, const s
 base::Status follow_files(App& app, const std::vector<std::string>& names,
                           const std::function<void()>& news);
 
-// For App::prepare_link(): a single link, or the text of a single file, which may be one.
-std::string link_in(const std::vector<std::string>& names);
-
 // The clipboard's text, if it is a link or a table of logs, and is not meant for a field or the editor.
 std::optional<std::string> pasted_document(const App& app);
 

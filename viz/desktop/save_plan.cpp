@@ -8,7 +8,7 @@
 #include "base/writing_systems.h"
 #include "classroom/catalog/content.h"
 #include "json/given_file.h"
-#include "json/json_view.h"
+#include "json/json_text.h"
 #include "output/extensions.h"
 #include "output/files.h"
 
@@ -53,8 +53,8 @@ std::string loss_between(const lab::Scenario& old, const lab::Scenario& now) {
 base::Result<SavePlan> plan_scenario(const lab::Scenario& script, const lab::Scenario& old,
                                      const std::string& old_text) {
   std::string text = lab::to_json(script, true);
-  const json::JsonView schema = json::view_of(base::without_byte_order_mark(old_text))["$schema"];
-  if (schema.is_string()) text.insert(1, "\n  \"$schema\": " + std::string(schema.raw()) + ",");
+  if (const auto file = json::JsonText::read(old.name, old_text); file && file->root().contains("$schema"))
+    text.insert(1, "\n  \"$schema\": " + file->root()["$schema"].dump() + ",");
   const auto read = lab::parse_scenario(script.name, text);
   if (!read) return read.error();
   return SavePlan{text, true, loss_between(old, *read)};

@@ -17,8 +17,8 @@ struct Workspace {
   bool is_unsaved = false;
   std::string session;  // empty if the activity cannot be stored
   SessionStore::Place place;
-  std::string link;               // to a lesson or an exercise that has no session
-  std::string view;               // tabs and selection, as in a link
+  std::string link;  // to a lesson or an exercise; beside a session, only its assignment counts
+  std::string view;  // tabs and selection, as in a link
   std::vector<std::string> logs;  // paths of the logs or the recording that cover the document
 };
 

@@ -13,7 +13,10 @@ void describe_change(const raft::Entry& entry, const sim::Names& names, EntryVie
   static constexpr std::array kVerbs{"add voter ", "remove ", "update ", "add learner "};
   static constexpr std::array kSigns{"+", "−", "", "+"};
   const auto change = raft::decode_conf_change(entry.data, entry.type);
-  if (!change.ok()) return void(view.text = "?");
+  if (!change.ok()) {
+    view.text = "?";
+    return;
+  }
   if (change->leave_joint()) {
     view.text = "leave joint";
     view.brief = "new";

@@ -302,7 +302,10 @@ void add_properties(const sim::World& world, const std::vector<sim::Violation>& 
     frame.broken.push_back({sim::describe(violation.property), violation.why, violation.event,
                             violation.time_us, violation.last_us, violation.times});
   }
-  if (!before.empty()) return void(frame.properties = std::move(before));
+  if (!before.empty()) {
+    frame.properties = std::move(before);
+    return;
+  }
   for (std::size_t i = 0; i < sim::kPropertyCount; ++i) {
     const auto property = static_cast<sim::Property>(i);
     if (world.bends_rules() && !sim::does_harm(property)) continue;  // not checked
@@ -338,12 +341,12 @@ raft::ConfState configuration_of(const std::vector<MemberView>& members) {
 }
 
 // Usually only a few marks are new.
-void take_marks(const std::vector<lab::Mark>& all, std::vector<lab::Mark>& marks) {
+void take_marks(const lab::Records<lab::Mark>& all, std::vector<lab::Mark>& marks) {
   const std::size_t had = marks.size();
   const bool grown = had > 0 && had <= all.size() && marks.front().event == all.front().event &&
                      marks.back().event == all[had - 1].event && marks.back().text == all[had - 1].text;
-  if (!grown) return void(marks = all);
-  marks.insert(marks.end(), all.begin() + static_cast<std::ptrdiff_t>(had), all.end());
+  if (!grown) marks.clear();
+  marks.insert(marks.end(), all.begin() + static_cast<std::ptrdiff_t>(marks.size()), all.end());
 }
 
 // Appends new lines to the story. Older lines never change on a branch, but the newest ones may still be merged with

@@ -62,7 +62,7 @@ std::uint64_t end_of_attempt(const lab::Timeline& timeline, const sim::Request& 
   const auto leader = std::find_if(leaders.begin(), leaders.end(),
                                    [&](const lab::LeaderTerm& one) { return one.term == term; });
   if (leader == leaders.end()) return UINT64_MAX;
-  const std::span<const lab::StoryLine> story = timeline.story(SIZE_MAX);
+  const lab::Records<lab::StoryLine> story = timeline.story(SIZE_MAX);
   auto line = std::partition_point(story.begin(), story.end(), [&](const lab::StoryLine& one) {
     return one.time_us < std::max(request.sent_us, leader->from_us);
   });
@@ -95,7 +95,7 @@ bool is_retry(const lab::Timeline& timeline, const Frame& frame, const EntryView
     const auto command = kv::decode(lost.data);
     return command.ok() && is_earlier_attempt(command->client, lost.id());
   };
-  const std::vector<lab::LogChange>& changes = timeline.history().log_changes;
+  const lab::Records<lab::LogChange>& changes = timeline.history().log_changes;
   for (auto at = changes.rbegin(); at != changes.rend() && at->time_us >= request->sent_us; ++at) {
     if (at->event <= frame.event && std::any_of(at->entries.begin(), at->entries.end(), was_lost))
       return true;
@@ -117,7 +117,7 @@ void add_log_past(const lab::History& history, Frame& frame) {
   using Kind = lab::LogChange::Kind;
   constexpr std::ptrdiff_t kLookedBack = 400;
   constexpr std::size_t kMaxProbes = 12;
-  const std::vector<lab::LogChange>& all = history.log_changes;
+  const lab::Records<lab::LogChange>& all = history.log_changes;
   auto at = std::partition_point(all.begin(), all.end(),
                                  [&](const lab::LogChange& change) { return change.event <= frame.event; });
   for (const auto oldest = at - std::min(kLookedBack, at - all.begin()); at != oldest;) {

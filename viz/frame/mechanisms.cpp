@@ -101,7 +101,7 @@ ServerSet confirmers_of(const lab::Timeline& timeline, const sim::Request& read,
   constexpr std::size_t kLookedBack = 500;
   std::int64_t since_us = read.asked_us + timeline.world().config().client_latency_us(leader.id);
   // The read may have waited for the first commit of the term.
-  const std::vector<lab::Mark>& marks = timeline.marks();
+  const lab::Records<lab::Mark>& marks = timeline.marks();
   const auto commit = std::find_if(marks.rbegin(), marks.rend(), [&](const lab::Mark& mark) {
     return mark.kind == lab::Mark::Kind::Commit && mark.node == leader.id &&
            mark.event <= timeline.event_count();

@@ -109,7 +109,7 @@ bool has_bytes_of(const StoredEntry& stored, const storage::MemoryDisk& disk) {
 
 // The entries that a crash took from the server's memory. Null if all of them were synced.
 const lab::LogChange* loss_in_crash(const lab::History& history, const lab::Mark& crash) {
-  const std::vector<lab::LogChange>& all = history.log_changes;
+  const lab::Records<lab::LogChange>& all = history.log_changes;
   auto at = std::partition_point(all.begin(), all.end(),
                                  [&](const lab::LogChange& change) { return change.event < crash.event; });
   for (; at != all.end() && at->event == crash.event; ++at) {
@@ -155,14 +155,14 @@ bool is_of_kind(const lab::Mark& mark, sim::Command::Kind kind) {
   return mark.command != nullptr && mark.command->kind == kind;
 }
 
-auto newest_mark(const std::vector<lab::Mark>& marks, const Frame& frame) {
+auto newest_mark(const lab::Records<lab::Mark>& marks, const Frame& frame) {
   return std::make_reverse_iterator(std::partition_point(
       marks.begin(), marks.end(), [&](const lab::Mark& one) { return one.event <= frame.event; }));
 }
 
 // Under load there are thousands of recent marks, so they are read once for all servers.
 bool has_recent_crash_or_restart(const lab::Timeline& timeline, const Frame& frame) {
-  const std::vector<lab::Mark>& marks = timeline.marks();
+  const lab::Records<lab::Mark>& marks = timeline.marks();
   for (auto mark = newest_mark(marks, frame);
        mark != marks.rend() && frame.time_us - mark->time_us < kGhostUs; ++mark) {
     if (mark->kind == lab::Mark::Kind::Crash || is_of_kind(*mark, sim::Command::Kind::Restart)) return true;
@@ -173,7 +173,7 @@ bool has_recent_crash_or_restart(const lab::Timeline& timeline, const Frame& fra
 // Notes a recent restart. Returns the server's crash, if it is down or has just restarted.
 const lab::Mark* read_marks(const lab::Timeline& timeline, const Frame& frame, MemberView& member) {
   using Kind = sim::Command::Kind;
-  const std::vector<lab::Mark>& marks = timeline.marks();
+  const lab::Records<lab::Mark>& marks = timeline.marks();
   StorageView& storage = member.storage;
   storage.restart_event = 0;
   for (auto mark = newest_mark(marks, frame); mark != marks.rend(); ++mark) {

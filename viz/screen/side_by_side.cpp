@@ -106,6 +106,7 @@ void SideBySide::update_titles(const lab::Timeline& current) {
 
 // The other run keeps to the place within the instant too, so that an action falls between the same events in both.
 bool SideBySide::keep_up(const lab::Timeline& current, std::uint64_t most_steps) {
+  other_.skip_towards(current.now_us());
   return other_.seek_place(current.now_us(), current.place(), most_steps);
 }
 

@@ -98,16 +98,6 @@ void TimelineSource::seek_end() {
   }
 }
 
-void TimelineSource::seek_gradually(std::int64_t time_us) {
-  seek_target_us_.reset();
-  time_us = std::max<std::int64_t>(0, time_us);
-  if (time_us < timeline_->now_us()) {
-    timeline_->seek_time(time_us);
-  } else if (!timeline_->run_until(time_us, kStepsPerFrame)) {
-    seek_target_us_ = time_us;
-  }
-}
-
 void TimelineSource::step(Direction direction) {
   if (direction == Direction::Forward) {
     timeline_->step_event();

@@ -71,8 +71,8 @@ class TimelineSource : public FrameSource {
   base::Status step_to_mark(Direction direction, std::uint32_t kinds) override;
   base::Status act(const sim::Command& command) override;
 
-  // Seeks without freezing the window: simulates for one picture at most, and keeps the target if it is not reached.
-  void seek_gradually(std::int64_t time_us);
+  // The time to which the timeline is on its way. Every command but a change of a setting cancels that.
+  void set_seek_target(std::int64_t time_us) { seek_target_us_ = time_us; }
   const std::optional<std::int64_t>& seek_target_us() const { return seek_target_us_; }
   void cancel_seek() { seek_target_us_.reset(); }
 

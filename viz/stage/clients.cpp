@@ -54,9 +54,10 @@ ClientWords words_of_box(const Stage& stage, const RequestView* request) {
   const int buttons = count_client_buttons(stage);
   if (request == nullptr && buttons == 1) return {"Client", "Write"};
   if (request == nullptr)
-    return {"Client", !has_pointer() || buttons > 0 ? "idle"
-                      : is_touched()                ? "tap to write"
-                                                    : "click to write"};
+    return {"Client", !has_pointer() || buttons > 0 || !stage.selection.allows(sim::Command::Kind::Put)
+                          ? "idle"
+                      : is_touched() ? "tap to write"
+                                     : "click to write"};
   const Words what = request_in_short(*request);
   const std::size_t waiting = count_waiting(frame);
   const auto other = std::find_if(frame.requests.begin(), frame.requests.end(),
@@ -299,6 +300,8 @@ void draw_travelling_request(const Stage& stage) {
 int count_client_buttons(const Stage& stage) {
   const Guidance& guide = stage.selection.guide;
   if (!has_pointer() || guide.plain || guide.is_answer() || stage.frame.player != raft::kNone) return 0;
+  if (!stage.selection.allows(sim::Command::Kind::Put) || !stage.selection.allows(sim::Command::Kind::Read))
+    return 0;
   constexpr float kMinForRead = 600;  // px; beside a chart, the buttons for servers need the room
   constexpr float kMinForBoth = 700;
   if (sites_in(stage.frame) != nullptr && (stage.ui.narrow() || stage.panel.w >= kMinForRead)) return 1;
@@ -309,6 +312,7 @@ int count_client_buttons(const Stage& stage) {
 
 Item client_item(const Stage& stage, CommandSink& commands) {
   if (stage.client.empty() || stage.selection.guide.hides_client()) return {};
+  if (!stage.selection.allows(sim::Command::Kind::Put)) return {};
   // Beside the button Write, the box is no second stop for the keyboard.
   const bool has_write = count_client_buttons(stage) > 1;
   const Item it = stage.ui.item("client", box_of_client(stage), !has_write);

@@ -159,7 +159,10 @@ void draw_row_notes(const LogRow& row, float x, Passing<Footnote>& footnotes, Ui
     return ui.region("logs.note." + digits(row.member.id.value()),
                      {from - 1, row.area.y, x - from, row.area.h});
   for (Footnote& other : footnotes) {
-    if (other.note.text == notes.front().text) return void(other.servers += ", " + name);
+    if (other.note.text == notes.front().text) {
+      other.servers += ", " + name;
+      return;
+    }
   }
   footnotes.push_back({name, notes.front()});
 }

@@ -233,6 +233,11 @@ void lay_out_offers(Stage& stage) {
                                       return offer.command && !stage.selection.allows(offer.command->kind);
                                     }),
                      stage.offers.end());
+  // An exercise that is only to be watched offers nothing.
+  if (stage.selection.guide.allowed_acts == std::uint64_t{0}) {
+    bar.subject = {};
+    return;
+  }
   if (!stage.selection.guide.moves) stage.offers.push_back({"offer.more", "More …", std::nullopt});
   const OfferBar::View now{stage.area, stage.rows, view.zoom, view.pan};
   const bool follows = !is_opening && (bar.view != now || (bar.follows && !(*bar.follows == *at)));

@@ -20,8 +20,10 @@ constexpr float kWordsLine = 19;   // with room for a mark around the cells belo
 // Only the scroll bar is a window of its own, so that the stage keeps the pointer.
 void scroll_rows(Stage& stage) {
   LogMatrix& matrix = stage.matrix;
-  if (matrix.x(matrix.last + 1) + matrix.tail <= matrix.clip.right())
-    return void(stage.selection.logs.from = {});
+  if (matrix.x(matrix.last + 1) + matrix.tail <= matrix.clip.right()) {
+    stage.selection.logs.from = {};
+    return;
+  }
   const ImGuiIO& io = ImGui::GetIO();
   const float wheel = points_at(stage.ui, matrix.clip) ? io.MouseWheel + io.MouseWheelH : 0;
   const float height = ImGui::GetStyle().ScrollbarSize + 2;

@@ -23,6 +23,11 @@ export async function areOfClass(files) {
   return false;
 }
 
+// For a table that is no log: its header names people, though not as an LMS does.
+export async function mayBeRoster({ name, file }) {
+  return /^.*\.[ct]sv\n.*\b(id|name|login)\b/i.test(`${name}\n${await file.slice(0, 2000).text().catch(() => '')}`);
+}
+
 // Shows the dialog of grading.mjs. Returns an error message, or an empty text.
 export async function gradeClass(files, page) {
   const unready = FIRST_STAGE && (await waitForTool('grader'));

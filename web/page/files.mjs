@@ -1,7 +1,7 @@
 // Files that are dropped on the page or chosen, and pasted text: scenarios, lessons, hand-ins, links, and logs of
 // real clusters, recognised by their content. Also downloads exported files.
 
-import { areOfClass, gradeClass } from './classes.mjs';
+import { areOfClass, gradeClass, mayBeRoster } from './classes.mjs';
 
 const mostBytes = 4 << 20; // the program's own limit, in the longest encoding
 const mostFiles = 10_000; // in a folder
@@ -17,7 +17,7 @@ const gradeIsAsked = /[?&]grade\b/.test(location.search); // the address changes
  * @param {import('./typing.mjs').Typing} parts.typing
  * @param {(refused: string) => void} parts.tell shows an error; does nothing for an empty text
  * @param {() => void} parts.wake
- * @param {(link: string) => Promise<boolean>} parts.prepare loads what this link needs; false if the user has left
+ * @param {(link: string) => Promise<void>} parts.prepare loads what this link needs
  */
 export function connectFiles({ program, link, logs, aside, typing, tell, wake, prepare }) {
   const overlay = document.getElementById('drop');
@@ -57,7 +57,8 @@ export function connectFiles({ program, link, logs, aside, typing, tell, wake, p
     const text = whole.trim();
     const shared = text.length <= mostBytes && program.linkInPasted(text);
     if (shared) {
-      if (await prepare(shared)) tell(open('shared', shared, shared));
+      await prepare(shared);
+      tell(await open('shared', shared, shared));
     } else if (link.view === 'logs' && !text.startsWith('{') && !program.writes()) {
       program.pasteTable(whole);
       wake();
@@ -82,23 +83,24 @@ export function connectFiles({ program, link, logs, aside, typing, tell, wake, p
     }
     if (files.length === 1 && first.file.size <= mostBytes) {
       const bytes = new Uint8Array(await first.file.arrayBuffer());
-      const text = new TextDecoder().decode(bytes);
-      if (text.includes('#d=') && !await prepare(text)) return;
-      refused = open(first.name, bytes);
+      if (new TextDecoder().decode(bytes).includes('"turns":')) await prepare('?answer='); // they name rounds
+      refused = await open(first.name, bytes);
       if (!refused || isOurs(bytes)) return tell(refused);
     }
     const unread = files.length > 0 ? await logs.open(files) : '';
+    if (unread && files.length === 1 && await mayBeRoster(first)) return grade(files);
     return tell(unread && refused && /\.(json|md|ya?ml|toml|rtf)$/i.test(first.name) ? refused : unread);
   }
 
   // Returns an error message, or an empty text.
-  function open(name, given, address = '') {
+  async function open(name, given, address = '') {
     if (given.length === 0) return `${name}: the file is empty`;
-    const refused = link.bring(program, name, given, address);
+    const opening = link.bring(program, name, given, address);
+    const refused = program.isOpening ? '' : await opening;
     if (refused) return refused;
     aside.leave();
     wake();
-    return '';
+    return opening;
   }
 }
 

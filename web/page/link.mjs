@@ -35,6 +35,8 @@ export class Link {
   #follows = false; // opened() must add no entry: there is one, or the caller adds it
   #toOwn = ''; // the link to the task opened last, if it is a custom one
   #replaces = false; // changed() must add no entry: this one is new, or the user has just gone to it
+  #isUnstored = false; // the last session that the program has tried to store
+  #isInAddress = false; // the document as it is now
   /** @type {{ link?: string, view?: string, isNew?: boolean }} */
   #told = {}; // what the program has reported while #follows was set
 
@@ -93,37 +95,39 @@ export class Link {
     this.#toMoment();
   }
 
-  // The link that follow() would open. Empty if a session takes its place.
-  get toFollow() {
-    return this.#session === undefined ? this.at : '';
-  }
-
-  // The same for travel().
-  get toTravel() {
-    const { state } = history;
-    if (!state) return location.search + location.hash;
-    return state.id === this.#here.id || sessionOf(state) ? '' : state.at;
+  // Until the next #beginFollowing(), what the program reports adds no entry. Returns a function that tells whether
+  // the user has opened something else since.
+  #beginFollowing() {
+    this.#follows = true;
+    const told = this.#told = {};
+    return () => this.#told !== told;
   }
 
   // Does what the link says. Errors are reported, and the valid parts still apply.
-  follow(program) {
+  async follow(program) {
     const { at, id, file, view, came, welcomes } = this.#here;
-    this.#follows = true;
-    this.#told = {};
+    const isOutdated = this.#beginFollowing();
     const session = this.#session;
     const lostSession = session === undefined && Boolean(this.#here.session);
     const refused = file && session === undefined ? program.open(file.name, file.given) : undefined;
-    const outcome = program.visit(at, { session, lostSession, hasFile: refused === '',
-      welcomes: welcomes || !recall('met'), greets: came && !recall(`visit ${id}`) });
-    if (view && view !== this.#told.view) program.showAgain(view);
+    let isWanted = !program.isOpening || await program.hasOpened();
+    if (isWanted && !isOutdated()) {
+      program.visit(at, { session, lostSession, hasFile: refused === '', welcomes: welcomes || !recall('met'),
+        greets: came && !recall(`visit ${id}`) });
+      isWanted = !program.isOpening || await program.hasOpened();
+    }
+    if (isOutdated()) return;
+    if (isWanted && view && view !== this.#told.view) program.showAgain(view);
     if (refused) program.say(refused, true);
     this.#follows = false;
-    this.#here = { ...this.#here, view: this.#told.view, came: false, welcomes: outcome === 'welcomed' };
-    this.#note(outcome === 'resumed' && this.#told.link); // the session may have changed since this entry was written
+    if (!isWanted) return;
+    this.#here = { ...this.#here, view: this.#told.view, came: false, welcomes: program.visited === 'welcomed' };
+    // The session may have changed since this entry was written.
+    this.#note(program.visited === 'resumed' && this.#told.link);
   }
 
   // Called after going back or forward, and after the address was edited or replaced by another link.
-  travel(program) {
+  async travel(program) {
     const { state } = history;
     this.#writer.cancel();
     if (state?.id === this.#here.id) {
@@ -139,13 +143,15 @@ export class Link {
       this.#here = { ...state, session: sessionOf(state) };
       this.presents();
       this.#toMoment();
-      this.follow(program);
+      await this.follow(program);
     } else if (hasContent(location.hash)) {
-      this.#follows = true;
+      const isOutdated = this.#beginFollowing();
       const notice = program.openLink(location.search + location.hash);
+      const hasOpened = !notice && (!program.isOpening || await program.hasOpened());
+      if (isOutdated()) return;
       this.#follows = false;
-      if (notice) program.say(notice, true); // nothing has changed
-      else this.#here = { ...entryOfAddress(), view: this.#told.view };
+      if (notice) program.say(notice, true);
+      if (hasOpened) this.#here = { ...entryOfAddress(), view: this.#told.view };
       this.#note();
     }
   }
@@ -177,6 +183,8 @@ export class Link {
     const isNew = !this.#replaces && view !== this.view;
     this.#replaces = false;
     this.#here = { ...this.#here, view };
+    this.#isInAddress = Boolean(link);
+    this.#preferAddress();
     if (isNew) this.#write('pushState');
     this.#note(link);
   }
@@ -185,13 +193,22 @@ export class Link {
     return this.#here.view ?? 'watch';
   }
 
-  // Called when the program has stored a text under this name. If it is a session, this entry leads to it from now
-  // on.
-  kept(name) {
+  // Called when the program has tried to store a text under this name. If it is a session, this entry leads to it from
+  // now on.
+  kept(name, succeeded) {
+    if (name.startsWith('session ')) this.#isUnstored = !succeeded;
+    if (!succeeded) return this.#preferAddress();
     const session = sessionIn(/^session (\d+)$/.exec(name)?.[1]);
     if (this.#follows || !session || session === this.#here.session) return;
     this.#here = { ...this.#here, session };
     remember(`visit session ${this.#here.id}`, session); // for the entries of its other views
+    this.#note();
+  }
+
+  // After a failed store, the address is newer than the stored session.
+  #preferAddress() {
+    if (!this.#isUnstored || !this.#isInAddress || !this.#here.session) return;
+    this.#here = { ...this.#here, session: '' };
     this.#note();
   }
 
@@ -210,12 +227,14 @@ export class Link {
   }
 
   // Opens a file, or a pasted link, which is also its `address`. Returns an error message, or an empty text.
-  bring(program, name, given, address = '') {
-    this.#follows = true;
+  async bring(program, name, given, address = '') {
+    const isOutdated = this.#beginFollowing();
     this.#toOwn = '';
-    this.#told = {};
     const refused = program.open(name, given);
+    const hasOpened = !program.isOpening || await program.hasOpened();
+    if (isOutdated()) return '';
     this.#follows = false;
+    if (!hasOpened) return '';
     const at = address || this.#toOwn;
     const { link, view, isNew } = this.#told;
     if (refused) return refused;

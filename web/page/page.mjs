@@ -18,7 +18,6 @@ import { Logs } from './logs.mjs';
 import { recall, remember, threat } from './memory.mjs';
 import { Pointers } from './pointers.mjs';
 import { Preferences } from './preferences.mjs';
-import { prepareLink } from './prepare.mjs';
 import { Program } from './program.mjs';
 import { InputQueue } from './queue.mjs';
 import { askForGraphics, Screen } from './screen.mjs';
@@ -77,7 +76,7 @@ async function run() {
   });
   const keep = (name, text) => {
     const obstacle = remember(name, text);
-    if (!obstacle) link.kept(name);
+    link.kept(name, !obstacle);
     if (obstacle && !toldUnkept) {
       // After this call, because the program is still busy with it.
       queueMicrotask(() => {
@@ -86,7 +85,8 @@ async function run() {
       });
     }
     toldUnkept = obstacle !== '';
-    if (obstacle.endsWith('full') || /^(work|turns) of /.test(name)) warn(obstacle || threat());
+    if (obstacle.endsWith('full') || (name.startsWith('record of ') && /"(revision|moves)":/.test(text)))
+      warn(obstacle || threat());
   };
   // manual.mjs adds this link to a page that has the manual beside it.
   const manual = document.querySelector('link[rel=help]')?.getAttribute('href');
@@ -159,9 +159,8 @@ async function run() {
     address = location.href;
     link.catchUp();
     if (lacksChapters(link.at)) await loadChapters();
-    await prepareLink(program, link.toFollow, () => splash.say('Opening the link'));
   }
-  link.follow(program);
+  const followed = link.follow(program);
   performance.mark('raftarium:world');
   screen = new Screen(canvas, shown, (gone) => (gone ? tellGraphicsGone(program, sharing) : takeTroubleBack()));
   screen.drawFirst();
@@ -183,19 +182,18 @@ async function run() {
   const aside = new Aside({ shown, laboratory, screen, preferences, link, calls: { ...calls, reproduce } });
   const logs = new Logs(shown, aside);
   const tell = (refused) => refused && shown.say(refused, true);
-  // Returns false if the link is no longer wanted.
-  const prepare = async (address, query = address) => {
-    if (lacksChapters(query)) await loadChapters();
-    return prepareLink(program, address, wake);
+  const prepare = async (address) => {
+    if (lacksChapters(address)) await loadChapters();
   };
   connectFiles({ program, link, logs, aside, typing, tell, wake, prepare });
   const travel = async () => {
     aside.leave();
     sharing.close();
     closeDialogs();
-    if (!await prepare(link.toTravel, location.search)) return;
-    link.travel(program);
+    await prepare(location.search);
+    const arrived = link.travel(program);
     wake();
+    await arrived;
     if (link.aside) tell(await logs.openAgain());
   };
   addEventListener('popstate', travel);
@@ -208,6 +206,7 @@ async function run() {
   performance.mark('raftarium:ready');
   if (history.state) travel(); // the user may have gone back before the listener was there
   if (window === window.top) canvas.focus({ preventScroll: true });
+  await followed;
   // For tests and automation: see README.md.
   window.raftarium = Object.freeze({
     frame: () => shown.frame(),

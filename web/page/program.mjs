@@ -61,16 +61,26 @@ export class Program {
     return this.#module.UTF8ToString(this.#module._open_link());
   }
 
-  // Does a short part of the work of opening a link, and returns whether more is left.
-  prepareLink(link) {
-    this.#give(link);
-    return Boolean(this.#module._prepare_link());
-  }
-
-  // Shows an entry of the history (viz::HistoryEntry), and returns the outcome.
+  // Shows an entry of the history (viz::HistoryEntry).
   visit(link, { session = -1, lostSession, hasFile, welcomes, greets }) {
     this.#give(link);
-    return ['opened', 'resumed', 'welcomed'][this.#module._visit(session, lostSession, hasFile, welcomes, greets)];
+    this.#module._visit(session, lostSession, hasFile, welcomes, greets);
+  }
+
+  // The outcome of the last visit().
+  get visited() {
+    return ['opened', 'resumed', 'welcomed'][this.#module._visited()];
+  }
+
+  // After open(), openLink() and visit(), a long document takes several frames.
+  get isOpening() {
+    return Boolean(this.#module._is_opening());
+  }
+
+  // Waits for that. Returns false if it has failed or was cancelled, which the program has said itself.
+  async hasOpened() {
+    while (this.isOpening) await new Promise(requestAnimationFrame);
+    return Boolean(this.#module._has_opened());
   }
 
   // Returns an empty text if there is no link of ours.

@@ -78,6 +78,7 @@ EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac, bool c
   if (!surface().create(mac)) return false;
   viz::Host host;
   host.dark = dark;
+  host.now_s = [] { return emscripten_get_now() / 1000; };
   host.reduced_motion = reduced_motion;
   host.share = [](const std::string& query) { page_share(query.c_str()); };
   host.save = raftarium::web::save_to_downloads;
@@ -123,14 +124,18 @@ EMSCRIPTEN_KEEPALIVE const char* open_text(unsigned name_bytes) {
 }
 
 // These take text_in(), as a copy, because page_recall() overwrites it. A negative `session` means none.
-EMSCRIPTEN_KEEPALIVE int visit(int session, bool lost_session, bool has_file, bool welcomes, bool greets) {
+EMSCRIPTEN_KEEPALIVE void visit(int session, bool lost_session, bool has_file, bool welcomes, bool greets) {
   const auto place = session < 0 ? std::nullopt : std::optional(static_cast<std::size_t>(session));
-  return static_cast<int>(app().visit({surface().in, place, lost_session, has_file, welcomes, greets}));
+  app().visit({surface().in, place, lost_session, has_file, welcomes, greets});
 }
 EMSCRIPTEN_KEEPALIVE const char* open_link() { return why_not(app().open_link(std::string(surface().in))); }
-EMSCRIPTEN_KEEPALIVE bool prepare_link() { return app().prepare_link(std::string(surface().in)); }
 EMSCRIPTEN_KEEPALIVE void show_again() { app().show_again(std::string(surface().in)); }
 EMSCRIPTEN_KEEPALIVE void paste_table() { app().paste_table(std::string(surface().in)); }
+
+// A long document opens over several frames (viz::Opening).
+EMSCRIPTEN_KEEPALIVE bool is_opening() { return app().opening().is_busy(); }
+EMSCRIPTEN_KEEPALIVE bool has_opened() { return app().opening().result().ok(); }
+EMSCRIPTEN_KEEPALIVE int visited() { return static_cast<int>(app().visited()); }
 
 EMSCRIPTEN_KEEPALIVE const char* link_in_pasted() {
   return text_out(raftarium::classroom::link_in_pasted(surface().in));

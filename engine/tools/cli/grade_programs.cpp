@@ -52,7 +52,10 @@ void grade_stage(const check::Program& program, const check::Stage& stage, Stage
   std::string verdict;
   const auto count = [&](const std::string& title, const check::Played& played, std::size_t points) {
     const auto& finding = played.recording.finding;
-    if (!finding && played.error.empty()) return void(grade.points += points);
+    if (!finding && played.error.empty()) {
+      grade.points += points;
+      return;
+    }
     grade.feedback +=
         base::text("FAIL ", title, ": ", finding ? check::row_of(finding->rule).name : played.error, "\n");
     if (finding && verdict.empty()) verdict = "\n" + title + "\n" + check::verdict_of(played.recording);

@@ -83,7 +83,7 @@ base::Result<ShardsOfExperiment> read_shard_file(const std::string& file, const 
   if (!decoded) return decoded.error();
   std::string rest = decoded->text();
   const std::string samples = cut_samples(rest);
-  const auto text = json::JsonText::parse(file, rest);
+  const auto text = json::JsonText::read(file, rest);
   if (!text) return text.error();
   const json::Json& root = text->root();
   if (!root.is_object() || !root.contains("raftarium_measure") || !root.contains("samples"))

@@ -55,7 +55,7 @@ raftarium_module(
     telling/search_coverage.h
     scenario/link_parts.h timeline/document_link.h
     exports/export.h exports/export_svg.h exports/export_text.h scenario/release.h timeline/resumable.h
-    code/source_index.h code/code_page.h
+    timeline/event_counter.h timeline/records.h code/source_index.h code/code_page.h
   DEPENDS json sim member raft kv base glossary code counterexamples zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
 target_compile_definitions(raftarium_lab PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")

@@ -57,7 +57,7 @@ TEST_CASE(
   EXPECT(find.actions.size() <= 3);
 
   lab::Timeline again(timeline.scenario());
-  again.restore(timeline.kept());
+  again.restore(timeline.kept()).finish();
   EXPECT(again.digest() == timeline.digest());
 }
 

@@ -56,15 +56,13 @@ Timeline again(Timeline& t) {
   EXPECT(read->exercise == "returning_server");
   EXPECT(to_json(read->scenario, false) == to_json(t.root_scenario(), false));
   Timeline back(read->scenario);
-  back.restore(read->branches);
+  back.restore(read->branches).finish();
   EXPECT(back.digest() == read->branches.digest);
   // A pause after each step changes nothing.
   Timeline in_parts(read->scenario);
-  std::uint64_t steps = 0;
-  while (!in_parts.restore(read->branches, steps)) ++steps;
+  Resumable<> restoring = in_parts.restore(read->branches);
+  for (std::int64_t left = 1; !restoring.advance(left); left = 1) continue;
   EXPECT(told(in_parts) == told(back));
-  EXPECT(Timeline(read->scenario).restore(read->branches, steps));
-  if (steps > 0) EXPECT_FALSE(Timeline(read->scenario).restore(read->branches, steps - 1));
   return back;
 }
 
@@ -113,7 +111,7 @@ TEST_CASE("random sessions are restored exactly") {
           t.step_event();
           break;
         case 3:
-          t.revert(states[random() % states.size()]);
+          t.revert(states[random() % states.size()]).finish();
           break;
         case 6:
           t.rewrite(t.script());
@@ -165,7 +163,7 @@ TEST_CASE("damaged sessions and those of newer versions are refused with the rea
     const auto read = read_session("kept", flipped);
     if (!read.ok()) continue;
     Timeline back(read->scenario);
-    back.restore(read->branches);
+    back.restore(read->branches).finish();
   }
 }
 

@@ -47,7 +47,7 @@ TEST_CASE("a long timeline returns to any state as if it had played it from the 
     states.emplace_back(timeline.state(), shown_by(timeline));
     if (prng.below(3) == 0) {
       const auto& [state, shown] = states[prng.below(static_cast<std::uint32_t>(states.size()))];
-      timeline.revert(state);
+      timeline.revert(state).finish();
       REQUIRE(shown_by(timeline) == shown);
       continue;
     }
@@ -57,7 +57,36 @@ TEST_CASE("a long timeline returns to any state as if it had played it from the 
     REQUIRE(timeline.act({.kind = runs ? Act::Crash : Act::Restart, .node = node}).ok());
     timeline.run_until(timeline.now_us() + prng.between(0, 1'500'000));
   }
-  EXPECT(shown_by(Timeline(timeline.state())) == shown_by(timeline));
+  Timeline again(timeline.original());
+  again.revert(timeline.state()).finish();
+  EXPECT(shown_by(again) == shown_by(timeline));
+}
+
+TEST_CASE("branches and copies share their past, and none sees what another adds") {
+  Timeline timeline = timeline_of_an_hour(
+      R"("actions": [{"at": "1s", "do": "load", "key": "k", "count": 500, "clients": 1, "every": "10ms"}])");
+  timeline.run_until(8'000'000);
+  const std::string before = shown_by(timeline);
+  const StoryLine* first_line = &timeline.story(SIZE_MAX).front();
+  Timeline copy = timeline.copy();
+  EXPECT(shown_by(copy) == before);
+  for (const sim::TimeUs time_us : {7'999'000, 7'000'000, 5'000'001}) {
+    copy.seek_time(time_us);
+    REQUIRE(copy.act({.kind = Act::Isolate, .node = copy.world().leader()}).ok());
+    copy.run_until(time_us + 1'000'000);
+    EXPECT(&copy.story(SIZE_MAX).front() == first_line);
+    Timeline alone(copy.recording(false));
+    alone.run_until(copy.now_us());
+    const auto ends_of = [](const Timeline& run) {
+      std::string ends;
+      for (const TracedMessage& message : run.messages(SIZE_MAX))
+        ends += base::text(message.ended_event, message.lost ? '-' : '+');
+      return ends;
+    };
+    EXPECT(
+        (ends_of(copy) == ends_of(alone) && copy.story(SIZE_MAX).size() == alone.story(SIZE_MAX).size()));
+  }
+  EXPECT(shown_by(timeline) == before);
 }
 
 TEST_CASE("a timeline takes only actions that it can store") {

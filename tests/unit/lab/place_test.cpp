@@ -158,7 +158,9 @@ TEST_SUITE("place") {
     act_by_hand(timeline, sim::Command::Kind::Restart, {1, 2, 3});
     timeline.run_until(2'000'000);
     EXPECT(play(timeline.recording(false), {}).digest == timeline.digest());
-    EXPECT(Timeline(timeline.state()).digest() == timeline.digest());
+    Timeline again(timeline.original());
+    again.revert(timeline.state()).finish();
+    EXPECT(again.digest() == timeline.digest());
   }
 
   TEST_CASE("an edited script is refused with its first mistake, and without a line") {

@@ -30,8 +30,9 @@ Timeline stored_and_restored(const Timeline& t) {
       to_json(KeptSession{.name = "s", .scenario = t.root_scenario(), .branches = t.kept(), .lesson = {}}));
   REQUIRE_MESSAGE(session.ok(), session.error().message);
   Timeline restored(session->scenario);
-  std::uint64_t steps = 0;
-  while (!restored.restore(session->branches, steps)) steps += 7;  // in parts, as the page does it
+  Resumable<> restoring = restored.restore(session->branches);
+  for (std::int64_t left = 7; !restoring.advance(left); left = 7)
+    continue;  // in parts, as the screen does it
   return restored;
 }
 

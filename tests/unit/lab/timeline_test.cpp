@@ -216,19 +216,21 @@ TEST_CASE("reverting takes actions and their branches back, and brings them agai
   const std::uint64_t at_last = t.digest();
   EXPECT_FALSE(restarted.has_same_branches(crashed));
 
-  t.revert(crashed);
+  t.revert(crashed).finish();
   EXPECT(t.branch() == 1);
   EXPECT(t.now_us() == 1'500'000);
   t.run_until(2'000'000);
   EXPECT(t.world().process(raft::NodeId(2)) == sim::ProcessState::Crashed);
   EXPECT(t.state().has_same_branches(crashed));
-  t.revert(at_first);
+  t.revert(at_first).finish();
   EXPECT(t.branches().size() == 1);
   t.run_until(2'000'000);
   EXPECT(t.digest() == untouched);
-  t.revert(restarted);
+  t.revert(restarted).finish();
   EXPECT(t.digest() == at_last);
-  EXPECT(Timeline(restarted).digest() == at_last);
+  Timeline another(*restarted.original);
+  another.revert(restarted).finish();
+  EXPECT(another.digest() == at_last);
 }
 
 TEST_CASE("an action before those of a recording makes a branch, even if they were never played") {

@@ -73,7 +73,7 @@ void BrowserTab::start() {
   runner_ = std::make_shared<ManualRunner>();
   screen_ = std::make_unique<Screen>(size_, make_host());
   app().ui().set_reads(screen_reader_);
-  if (loads_slowly_) app().workbench().loader().set_events_per_part(100);
+  if (loads_slowly_) app().workbench().frame_budget().events = 100;
   follow();
 }
 
@@ -95,19 +95,26 @@ void BrowserTab::follow() {
   } else if (entry.address.empty() && !entry.file && !entry.welcomes && has_met && !session_in(1).empty()) {
     session = 0;
   }
-  while (app().prepare_link(session ? "" : entry.address)) continue;
   follows_ = true;
   report_ = {};
-  const bool has_file = entry.file && !session && app().open_text(entry.file->name, entry.file->text).ok();
-  const HistoryEntry::Outcome outcome =
-      app().visit({entry.address, session, !session && !entry.session.empty(), has_file,
-                   entry.welcomes || !has_met, entry.came && moment.empty()});
+  const bool has_file =
+      entry.file && !session && wait_for(app().open_text(entry.file->name, entry.file->text));
+  app().visit({entry.address, session, !session && !entry.session.empty(), has_file,
+               entry.welcomes || !has_met, entry.came && moment.empty()});
+  static_cast<void>(wait_for({}));
+  const HistoryEntry::Outcome outcome = app().visited();
   if (!entry.view.empty() && entry.view != report_.view) app().show_again(entry.view);
   follows_ = false;
   here().view = report_.view;
   here().came = false;
   here().welcomes = outcome == HistoryEntry::Outcome::Welcomed;
   if (outcome == HistoryEntry::Outcome::Resumed) set_address(report_.link);
+}
+
+base::Status BrowserTab::wait_for(const base::Status& begun) {
+  if (!app().opening().is_busy()) return begun;
+  while (app().opening().is_busy()) draw();
+  return app().opening().result();
 }
 
 void BrowserTab::travel(Direction direction) {
@@ -135,7 +142,7 @@ void BrowserTab::bring(const File& file, const std::string& address) {
   follows_ = true;
   own_link_.clear();
   report_ = {};
-  const base::Status done = app().open_text(file.name, file.text);
+  const base::Status done = wait_for(app().open_text(file.name, file.text));
   follows_ = false;
   if (!done) return app().say(done.error().message, true);
   const std::string link = address.empty() ? own_link_ : address;
@@ -170,7 +177,7 @@ void BrowserTab::push(Entry entry) {
 std::string BrowserTab::assignment() const {
   const LinkParts parts = parts_of_link(address());
   std::string query;
-  for (const char* name : {"set", "title", "id", "count"}) {
+  for (const char* name : {"set", "title", "id", "count", "turns"}) {
     if (parts.has(name)) query += base::text('&', name, '=', base::query_encoded(parts.value(name)));
   }
   return query;

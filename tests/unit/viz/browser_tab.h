@@ -72,6 +72,7 @@ class BrowserTab {
   std::string session_in(std::size_t place);
   Host make_host();
   void start();
+  base::Status wait_for(const base::Status& begun);  // the document that is opening
   void follow();
   void bring(const File& file, const std::string& address);
   void push(Entry entry);

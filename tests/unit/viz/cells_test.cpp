@@ -36,7 +36,7 @@ struct CellScreen : Screen {
       return one.is_loss() && one.node == raft::NodeId(1);
     };
     const auto has_lost = [&] {
-      const std::vector<lab::LogChange>& all = timeline().history().log_changes;
+      const lab::Records<lab::LogChange>& all = timeline().history().log_changes;
       return std::any_of(all.begin(), all.end(), is_it);
     };
     for (int step = 0; !has_lost(); ++step) {

@@ -167,7 +167,7 @@ TEST_SUITE("counted work") {
     screen.app().steer(cmd::SwitchStudent{});
     screen.app().steer(cmd::SetStudent{"ben"});
     screen.draw(3);
-    EXPECT(device.store["done by ben"].empty());
+    EXPECT(screen.app().workbench().chrome().done.empty());
   }
 
   TEST_CASE("a scenario in an assignment plays, pauses at its moments, and is done at its end") {

@@ -98,7 +98,7 @@ struct Laboratory {
   lab::Timeline timeline() {
     const lab::KeptSession session = screen.app().session();
     lab::Timeline copy(session.scenario);
-    copy.restore(session.branches);
+    copy.restore(session.branches).finish();
     REQUIRE_MESSAGE(copy.digest() == session.branches.digest, to_json(session));
     return copy;
   }
@@ -590,47 +590,12 @@ TEST_SUITE("document") {
         "cluster": {"members": 15, "tick": "1ms"}})")
                            .value();
     session.branches.all.front().end_us = session.scenario.duration_us;
-    const base::Status opened = user.screen.app().open_link(with_document("", session).value());
-    REQUIRE_FALSE(opened.ok());
-    EXPECT(opened.error().message ==
+    REQUIRE(user.screen.app().open_link(with_document("", session).value()).ok());
+    while (user.screen.app().opening().is_busy()) user.screen.draw();
+    EXPECT(user.screen.app().notice() ==
            "link: expected at most 2,000,000 events in all; ask for a file instead");
     user.screen.draw(2);
     EXPECT(user.screen.view("scenario") == "split_brain");
-  }
-
-  TEST_CASE("a long document is prepared in parts, and then opens like one that was not") {
-    Laboratory author("?scenario=new_cluster&paused");
-    author.screen.app().workbench().timeline().run_until(30'000'000);
-    author.screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(2)});
-    author.screen.draw(2);
-    author.screen.app().workbench().timeline().run_until(200'000'000);
-    const lab::KeptSession session = author.screen.app().session();
-    const std::string link = with_document("?side=story", session).value();
-    lab::KeptSession shorter = session;
-    shorter.branches.time_us = shorter.branches.all.front().end_us = 150'000'000;
-    shorter.branches.event = shorter.branches.all.front().end_event = 0;
-
-    Laboratory user("?scenario=split_brain&paused");
-    App& app = user.screen.app();
-    const auto parts_of = [&](const std::string& wanted) {
-      int parts = 1;
-      while (app.prepare_link(wanted)) ++parts;
-      return parts;
-    };
-    const int parts = parts_of(link);
-    REQUIRE(parts > 2);
-    EXPECT(parts_of(link) == 1);
-    EXPECT_FALSE(app.prepare_link("?gallery"));  // which drops the work
-    EXPECT(parts_of(link) == parts);
-    user.screen.draw(2);
-    EXPECT(user.screen.view("scenario") == "split_brain");
-    REQUIRE(app.open_link(link).ok());
-    EXPECT(app.workbench().timeline().digest() == session.branches.digest);
-
-    // The work for one link is never taken for another's.
-    EXPECT(app.prepare_link(with_document("", shorter).value()));
-    REQUIRE(app.open_link(link).ok());
-    EXPECT(app.workbench().timeline().digest() == session.branches.digest);
   }
 
   TEST_CASE("More has at most ten items, and the gallery finds experiments and a new cluster") {

@@ -220,8 +220,8 @@ TEST_SUITE("exercises on the screen") {
     ada.draw(20, 0.05);
     ada.click("card.choice.1");
     ada.wait();
-    const auto attempts = [&] { return kept["work of "].find("\"attempts\": 2") != std::string::npos; };
-    CAPTURE(kept["work of "]);
+    const auto attempts = [&] { return kept["record of "].find("\"attempts\": 2") != std::string::npos; };
+    CAPTURE(kept["record of "]);
     EXPECT(attempts());
   }
 
@@ -288,10 +288,7 @@ TEST_SUITE("exercises on the screen") {
     }
     kept["student"] = "bob@example.org";
     Student bob(kept);
-    REQUIRE(bob.app().resume(0));
-    bob.draw(3);
-    EXPECT(bob.frame().digest == digest);
-    EXPECT_FALSE(bob.has("card.text"));  // Bob has to solve another variant of the cluster
+    EXPECT_FALSE(bob.app().resume(0));  // the run is Ada's
   }
 
   TEST_CASE("a solved exercise stays solved after a return, and leads to the next one") {
@@ -300,8 +297,8 @@ TEST_SUITE("exercises on the screen") {
       ada.draw(3);
       EXPECT(ada.solved());
       EXPECT(ada.words_in("card.hint") == "Submit …\n");
-      CAPTURE(kept["work of ada@example.org"]);
-      EXPECT(kept["work of ada@example.org"].find("\"attempts\": " + attempts) != std::string::npos);
+      CAPTURE(kept["record of ada@example.org"]);
+      EXPECT(kept["record of ada@example.org"].find("\"attempts\": " + attempts) != std::string::npos);
     };
     {
       Student ada(kept);
@@ -362,7 +359,7 @@ TEST_SUITE("exercises on the screen") {
     REQUIRE(ada.app().open_exercise("returning_server").ok());
     ada.draw(3);
     ada.solve_returning_server(true);
-    EXPECT(kept["done by "] == "returning_server");
+    EXPECT(read_record(kept["record of "])->solved == std::vector<std::string>{"returning_server"});
   }
 
   TEST_CASE("a visitor without an id is asked once in a visit, and can still enter one") {
@@ -584,8 +581,7 @@ TEST_SUITE("exercises on the screen") {
     EXPECT_FALSE(ada.solved());
     ada.answer("It needs three servers");
     EXPECT(ada.solved());
-    const classroom::SubmittedWork work =
-        classroom::read_submission("kept", kept["work of "]).value().exercises.at(0);
+    const classroom::SubmittedWork work = read_record(kept["record of "]).value().exercises.at(0);
     EXPECT(work.first_answer == "Yes");
     EXPECT(work.first_reason == "It needs four servers");
     EXPECT(work.attempts == 2);

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "logs/merge/reader.h"
 #include "logs/tell/account.h"
+#include "near_limits.h"
 #include "viz/incident/incident.h"
 #include "viz/watch/watch.h"
 
@@ -36,7 +37,8 @@ bool come_to_rest(BrowserTab& tab) {
   for (int i = 0; i < kMaxFrames; ++i) {
     tab.app().set_playing(false);
     tab.draw();
-    if (!tab.app().seeking() && !tab.app().workbench().is_loading()) return true;
+    if (!tab.app().seeking() && !tab.app().workbench().is_loading() && !tab.app().opening().is_busy())
+      return true;
   }
   return false;
 }
@@ -196,6 +198,7 @@ void use_page(const std::string& verb, const std::string& rest, BrowserTab& tab)
   if (verb == "back" || verb == "forward")
     return tab.travel(verb == "back" ? Direction::Back : Direction::Forward);
   if (verb == "drop") return drop_file({std::filesystem::path(rest).filename(), text_of_file(rest)}, tab);
+  if (verb == "drop-near") return tab.drop({rest + ".json", to_json(session_near(rest))});
   if (verb == "logs") return show_logs(rest, tab.app());
   if (verb == "open") {
     if (rest == "saved" && !tab.saved_file.name.empty()) drop_file(BrowserTab::File(tab.saved_file), tab);

@@ -6,7 +6,7 @@
 //   drop PATH             logs PATH        open saved              open shared           back     forward
 //   press ID              write ID = TEXT  enter ID = TEXT         type TEXT             key Ctrl+Z
 //   click PLACE           right-click PLACE                        point PLACE           wheel PLACE = -3
-//   drag PLACE = PLACE    wait FRAMES      work                    load-slowly
+//   drag PLACE = PLACE    wait FRAMES      work                    load-slowly             drop-near LIMIT
 //
 // A PLACE is a region's name, or "X,Y". Three gestures also check their result: reload, undo-redo and share.
 

@@ -98,7 +98,7 @@ TEST_SUITE("loading") {
       student.push("card.back");
       student.app().steer(cmd::GoToStep{1});
       student.draw();
-      EXPECT(wait_for_run(student) >= 1);
+      EXPECT(wait_for_run(student) == 0);  // it begins at a checkpoint
       EXPECT(student.frame().digest == digest);
     }
   }
@@ -157,7 +157,8 @@ TEST_SUITE("loading") {
       EXPECT(student.card().title == "Three");
       student.app().steer(cmd::CardButton::Next);
       student.draw();
-      EXPECT(wait_for_run(student) >= (more.empty() ? 2 : 4));
+      const int frames = wait_for_run(student);  // the look ahead has left checkpoints in the first run
+      EXPECT((more.empty() ? frames == 0 : frames >= 2));
       for (int i = 0; i < 200 && student.card().title == "Three"; ++i) student.draw(1, 0.25);
       EXPECT(student.card().title == "Four");
       EXPECT(student.frame().digest == digest);
@@ -207,7 +208,7 @@ TEST_SUITE("loading") {
     Asker at_once(link);
     const std::uint64_t digest = at_once.frame().digest;
     Asker in_parts("?scenario=first_election&paused");
-    in_parts.app().workbench().loader().set_events_per_part(5);
+    in_parts.app().workbench().frame_budget().events = 5;
     in_parts.go(link);
     EXPECT(wait_for_run(in_parts) > 0);
     EXPECT_FALSE(in_parts.app().is_led());
@@ -216,7 +217,8 @@ TEST_SUITE("loading") {
   }
 
   TEST_CASE("jobs that spend the budget are dropped") {
-    RunLoader loader;
+    const FrameBudget frame;
+    RunLoader loader(frame, classroom::EventBudget::kMaxEvents);
     int counted = 0;
     bool is_called = false;
     loader.add([](int& events) -> lab::Resumable<> { co_await count_to(3'000'000, events); }(counted));
@@ -227,6 +229,18 @@ TEST_SUITE("loading") {
     EXPECT(status.error().message == "expected at most 2,000,000 events in all");
     EXPECT(counted == 2'000'000);
     EXPECT_FALSE(is_called);
+  }
+
+  TEST_CASE("with a clock, a frame simulates for its time however slow the machine is") {
+    for (const double event_s : {1e-7, 2e-6, 2e-5}) {
+      int counted = 0;
+      const FrameBudget frame{[&] { return counted * event_s; }};
+      RunLoader loader(frame, raft::kNoLimit);
+      loader.add([](int& events) -> lab::Resumable<> { co_await count_to(3'000'000, events); }(counted));
+      const int before = counted;
+      REQUIRE(loader.advance().ok());
+      EXPECT(((counted - before) * event_s > 0.019 && (counted - before) * event_s < 0.031));
+    }
   }
 
   TEST_CASE("a submission's long recording is judged while it plays") {

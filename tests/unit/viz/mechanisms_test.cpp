@@ -349,9 +349,10 @@ TEST_SUITE("mechanisms") {
   }
 
   TEST_CASE("a rejected probe is forgotten once another leader is elected") {
-    const lab::History history{
-        {{.node = raft::NodeId(2), .term = raft::Term(2), .from_event = 7, .voters = 0b110}},
-        {{lab::LogChange::Kind::ProbeRejected, 0, 5, raft::NodeId(1), raft::Index(1), raft::Index(1)}}};
+    lab::History history{
+        {{.node = raft::NodeId(2), .term = raft::Term(2), .from_event = 7, .voters = 0b110}}, {}};
+    history.log_changes.push_back(
+        {lab::LogChange::Kind::ProbeRejected, 0, 5, raft::NodeId(1), raft::Index(1), raft::Index(1)});
     const auto probes_at = [&](std::uint64_t event) {
       Frame frame;
       frame.members.resize(2);

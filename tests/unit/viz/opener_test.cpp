@@ -21,7 +21,8 @@ TEST_SUITE("opener") {
         const std::string link = one.first;
         CAPTURE(link);
         Screen screen;
-        REQUIRE((is_page ? screen.app().visit({link}) == HistoryEntry::Outcome::Opened
+        if (is_page) screen.app().visit({link});
+        REQUIRE((is_page ? screen.app().visited() == HistoryEntry::Outcome::Opened
                          : screen.app().open_link(link).ok()));
         screen.draw(4);
         EXPECT(screen.has(one.second));

@@ -209,6 +209,9 @@ TEST_SUITE("reading") {
     read_to_end(student, "roles");
     become("ada");
     REQUIRE(student.app().open_text("week4.md", "# Ours\n## Why?\n**So.**\n").ok());
+    EXPECT_FALSE(chrome.is_done("week4"));  // opening changes no record
+    student.draw(3);
+    student.push("card.next");
     EXPECT((chrome.is_done("answer:roles") && chrome.is_done("week4")));
     become("");
     become("ben");

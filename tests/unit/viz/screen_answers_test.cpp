@@ -180,7 +180,7 @@ TEST_SUITE("answers on the screen") {
 
   TEST_CASE("the first path goes on where the host stores nothing") {
     Host host;
-    host.kept = [](const std::string&) { return std::string(); };
+    host.kept = [](const std::string& name) { return name == "lessons" ? "answer:invent-copies" : ""; };
     Asker student("?answer=invent-done", {390, 664}, host);
     for (const char* next : {"figure-2", "invent-pre-vote"}) {
       student.push("card.next");

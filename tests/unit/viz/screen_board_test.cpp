@@ -12,8 +12,9 @@ namespace {
 
 class BoardPlayer : public Asker {
  public:
-  explicit BoardPlayer(const std::string& link = "?answer=invent-attack&moves=", Vec2 size = {1280, 800})
-      : Asker(link, size, sharing_host()) {}
+  explicit BoardPlayer(const std::string& link = "?answer=invent-attack&moves=", Vec2 size = {1280, 800},
+                       const std::string& finished = {})
+      : Asker(link, size, sharing_host(finished)) {}
 
   // The link that was shared last, by any player.
   static std::string& shared() {
@@ -39,8 +40,9 @@ class BoardPlayer : public Asker {
   }
 
  private:
-  static Host sharing_host() {
+  static Host sharing_host(const std::string& finished) {
     Host host;
+    host.kept = [finished](const std::string& name) { return name == "lessons" ? finished : ""; };
     host.share = [](const std::string& link) { shared() = link; };
     return host;
   }
@@ -49,6 +51,44 @@ class BoardPlayer : public Asker {
 }  // namespace
 
 TEST_SUITE("the open board on the screen") {
+  TEST_CASE("moves that are made one by one give the run and the captions of their link") {
+    BoardPlayer reader;
+    std::string moves;
+    for (const char* move : {"put.S1", "isolate.S3", "put.S1", "crash.S1", "heal.S3", "timeout.S3",
+                             "restart.S1", "timeout.S2", "put.S2"}) {
+      reader.take_over();
+      reader.play(move);
+      moves += (moves.empty() ? "" : "-") + std::string(move);
+      BoardPlayer linked("?answer=invent-attack&moves=" + moves);
+      EXPECT_MESSAGE((linked.frame().digest == reader.frame().digest &&
+                      linked.frame().time_us == reader.frame().time_us),
+                     moves);
+      EXPECT(linked.card().verdict == reader.card().verdict);
+    }
+    reader.take_over();
+  }
+
+  TEST_CASE(
+      "an attack outlasts switching its rule on and off, Undo brings back a cleared board, and Left loses nothing") {
+    const lab::BoardSwitch& rule =
+        classroom::find_answer("invent-attack").answer->run->puzzle->switches.front();
+    const std::string start = "?answer=invent-attack&off=" + rule.round + "&moves=";
+    BoardPlayer reader(start);
+    reader.key(ImGuiKey_LeftArrow);
+    EXPECT(reader.app().link_to_task(false) == start);
+    reader.play(lab::to_link(rule.attack));
+    const std::string won = reader.app().link_to_task(false);
+    reader.push("card.next");
+    reader.watch_moves();
+    reader.flip(2);
+    EXPECT(reader.app().link_to_task(false) == won);
+    reader.push("card.start_over");
+    reader.push("card.back");
+    EXPECT(reader.app().link_to_task(false) == won);
+    reader.go("?answer=invent-attack&moves=put.S1-dance.S1");
+    EXPECT(reader.app().notice().ends_with(R"(got "dance.S1")"));
+  }
+
   TEST_CASE("after each move, every server says whether it could win, and the card says why") {
     for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 664}}) {
       CAPTURE(size.x);
@@ -138,7 +178,7 @@ TEST_SUITE("the open board on the screen") {
   }
 
   TEST_CASE("the ending has one button to share, and one next step") {
-    BoardPlayer reader("?answer=invent-done");
+    BoardPlayer reader("?answer=invent-done", {1280, 800}, "answer:invent-copies");
     reader.push("card.hint");
     EXPECT(BoardPlayer::shared() == "?answer=invent-attack&moves=");
     EXPECT_FALSE(reader.has("link.1"));

@@ -14,6 +14,7 @@
 
 #include "base/text.h"
 #include "classroom/answers/answers.h"
+#include "near_limits.h"
 #include "search/items.h"
 #include "tables/table_link.h"
 #include "viz/actions/link_view.h"
@@ -305,6 +306,7 @@ Gestures Visitor::arrive() {
   const std::string address = any_address();
   gestures.push_back("load " + (below(3) == 0 ? edited_address(address, link_edits(address)) : address));
   if (below(6) == 0) gestures.push_back(any_file());
+  if (below(16) == 0) gestures.push_back(base::text("drop-near ", any_of(kLimits)));
   return gestures;
 }
 

@@ -1,7 +1,8 @@
 #pragma once
 // Activity: what the user does with the open cluster. They follow a lesson, solve an exercise, answer a question, look
-// at a student's work, or play freely (free_play.h). The workbench has exactly one activity and never asks which one.
+// at a student's work, or play freely (free_play.h). The workbench has exactly one activity.
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -19,9 +20,13 @@ class Activity : public FrameFilter {
 
   // The answer, lesson or exercise that is open. All fields are empty for other activities.
   struct Task {
-    const char* kind = "";  // "answer", "lesson" or "exercise", as in links
+    enum class Kind : std::uint8_t { None, Answer, Lesson, Exercise } kind = Kind::None;
     std::string name{};
     std::string title{};
+    // As in links.
+    const char* word() const {
+      return std::array{"", "answer", "lesson", "exercise"}.at(static_cast<std::size_t>(kind));
+    }
   };
   virtual Task task() const { return {}; }
 
@@ -92,7 +97,8 @@ class Activity : public FrameFilter {
   virtual void keep(lab::KeptSession& /*session*/) const {}
   // Continues a stored session. Its cluster is open already.
   virtual void restore(const lab::KeptSession& /*session*/) {}
-  virtual void student_changed() {}
+  // `is_another`: what is on the screen is the work of the student before.
+  virtual void student_changed(bool /*is_another*/) {}
   // Lessons and answers: the index of the present step, and a quick way forward to another one.
   virtual std::size_t step() const { return 0; }
   virtual void skip_to(std::size_t /*step*/) {}
@@ -106,7 +112,7 @@ class Activity : public FrameFilter {
     std::string remark;
     std::string answer{};  // the built-in one that it is in, if that is not the open task
   };
-  // Of a puzzle at its start, with the reader's attack hidden in it. REQUIRES: Card::can_dare.
+  // A challenge: it opens the puzzle without moves, and has the reader's attack for Show me. REQUIRES: Card::can_dare.
   virtual SharedPosition position_to_dare() const { return {}; }
   virtual SharedPosition position_to_share() const {
     return {position_in_link(), step() > 0 ? "It opens step " + std::to_string(step() + 1) + '.' : ""};

@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "base/encoding.h"
 #include "base/text.h"
 #include "viz/actions/round_look.h"
 #include "viz/actions/step_look.h"
@@ -12,8 +13,6 @@
 
 namespace raftarium::viz {
 namespace {
-
-constexpr const char* kToContents = "Course";
 
 std::size_t step_of(const classroom::PlayedAnswer& played) {
   return played.position.step.value_or(classroom::first_stop(*played.spec, played.position.variant).step);
@@ -28,8 +27,8 @@ classroom::StepEnd first_shown(const classroom::PlayedAnswer& played, bool is_at
 }  // namespace
 
 Activity::Task AnswerActivity::task() const {
-  if (card_.reading != nullptr) return {"lesson", card_.reading->name, card_.reading->title};
-  return {"answer", card_.answer->id, card_.answer->question};
+  if (card_.reading != nullptr) return {Task::Kind::Lesson, card_.reading->name, card_.reading->title};
+  return {Task::Kind::Answer, card_.answer->id, std::string(card_.heading(bench().chrome().followed))};
 }
 
 void AnswerActivity::begin() {
@@ -58,8 +57,7 @@ void AnswerActivity::end() {
 }
 
 const lab::Answer* AnswerActivity::board_before() const {
-  const bool is_ending = card_.is_built_in() && card_.answer == classroom::ending_of(*card_.chapter);
-  return is_ending ? std::prev(card_.answer) : nullptr;
+  return card_.is_ending() ? std::prev(card_.answer) : nullptr;
 }
 
 lab::Resumable<> AnswerActivity::open_first_run() {
@@ -109,10 +107,21 @@ void AnswerActivity::open_cluster(lab::Timeline cluster) {
 }
 
 // Also takes back what the user has done.
-lab::Resumable<> AnswerActivity::open_run(classroom::PlayedAnswer played, Arrival arrival) {
-  lab::Timeline cluster(played.run.scenario);
-  const sim::TimeUs time_us = first_shown(played, arrival == Arrival::AtOnce).time_us;
-  co_await classroom::run_until_in_parts(cluster, time_us - 1);
+lab::Resumable<> AnswerActivity::open_run(classroom::PlayedAnswer played, Arrival arrival,
+                                          bool adds_moves) {
+  lab::Timeline cluster = adds_moves ? timeline().copy() : lab::Timeline(played.run.scenario);
+  const std::vector<lab::Action>& actions = played.run.scenario.actions;
+  for (std::size_t i = adds_moves ? played_->run.scenario.actions.size() : actions.size();
+       i < actions.size(); ++i) {
+    // Like a scripted action, it comes first in its instant.
+    co_await cluster.run_until_in_parts(actions[i].at_us - 1);
+    if (cluster.now_us() < actions[i].at_us) cluster.seek_place(actions[i].at_us, sim::Place{});
+    static_cast<void>(cluster.act(actions[i].command));  // the board has taken it
+  }
+  co_await cluster.run_until_in_parts(first_shown(played, arrival == Arrival::AtOnce).time_us - 1);
+  // The card says that a win from here earns the point.
+  if (played.attack && played.attack->moves.empty() && work_.stake_in(card_) == StudentWork::Stake::Open)
+    played.position.solver = classroom::AnswerPosition::Solver::Unknown;
   played_ = std::move(played);
   open_cluster(std::move(cluster));
   co_await approach(arrival);
@@ -148,7 +157,7 @@ void AnswerActivity::go(classroom::AnswerStop to, Arrival arrival) {
 // Brings the open run to the position.
 lab::Resumable<> AnswerActivity::approach(Arrival arrival) {
   const classroom::StepEnd shown = first_shown(*played_, arrival == Arrival::AtOnce);
-  co_await classroom::run_until_in_parts(timeline(), shown.time_us - 1);
+  co_await timeline().run_until_in_parts(shown.time_us - 1);
   classroom::seek_step_end(timeline(), shown);
   if (played_->is_at_opening()) co_return enter(Phase::Ready);
   played_->position.step = step_of(*played_);
@@ -187,26 +196,38 @@ void AnswerActivity::arrive() {
   Kind next = played_ ? next_move().kind : Kind::Finish;
   if (is_open_board() && next == Kind::Finish)
     next = Kind::Choose;  // it ends only when the reader gives up
-  if (next == Kind::Finish && card_.is_built_in()) work_.note_followed(item().key());
-  if (next == Kind::Finish && card_.reading != nullptr &&
-      card_.reading->after(*card_.answer).answer == nullptr)
-    work_.note_followed(card_.reading->name);
   card_.is_solved = next == Kind::Finish;
+  if (card_.is_solved) note_finished();
   if (played_) select_for_step(played_->variant().steps[step()], bench().selection());
   if (is_round()) arrive_in_round();
   enter(next == Kind::Play ? Phase::Stopped : Phase::Over);
 }
 
+// The end of the story does not count for a reader who has skipped its rounds.
+void AnswerActivity::note_finished() {
+  const bool is_skipped = is_stranger() && (is_open_board() || card_.is_ending());
+  if (card_.is_built_in() && !is_skipped && card_.friends_result.empty()) work_.note_followed(item().key());
+  if (card_.reading != nullptr && card_.reading->after(*card_.answer).answer == nullptr)
+    work_.note_followed(card_.reading->name);
+  if (is_round()) work_.note_solved(card_);
+}
+
+bool AnswerActivity::finishes_in_contents() const {
+  if (card_.is_ending()) return false;
+  if (card_.reading == nullptr) return !classroom::next_in_course(item(), follows_path_at(item()));
+  return card_.reading->after(*card_.answer).answer == nullptr && !bench().chrome().set;
+}
+
 const char* AnswerActivity::label_of_finish() const {
-  if (board_before() != nullptr) return "Read the paper's summary";
+  if (finishes_in_contents()) return "Course";
+  if (card_.is_ending()) return is_stranger() ? "Start at round 1" : "Read the paper's summary";
   if (card_.reading != nullptr) {
     const lab::Answer* next = card_.reading->after(*card_.answer).answer;
-    if (next == nullptr) return bench().chrome().set ? text::kNextTask : kToContents;
+    if (next == nullptr) return text::kNextTask;
     return next->run && next->run->has_choice ? "Next round" : "Continue";
   }
   const bool is_on_path = follows_path_at(item());
   const auto next = classroom::next_in_course(item(), is_on_path);
-  if (!next) return kToContents;
   if (next->kind != item().kind) return "Start the lesson";
   const lab::Answer& answer = *classroom::find_answer(next->name).answer;
   if (answer.run && answer.run->has_choice)
@@ -217,7 +238,7 @@ const char* AnswerActivity::label_of_finish() const {
 Card AnswerActivity::make_card() const {
   Card card;
   card.shape = Card::Shape::Step;
-  card.part_of = card_.answer->question;
+  card.part_of = card_.heading(bench().chrome().followed);
   card.finishes = phase() == Phase::Over && card_.is_solved;
   card.button = card.finishes ? label_of_finish() : text::kNext;
   if (lacks_run()) {
@@ -254,12 +275,13 @@ Card AnswerActivity::make_card() const {
     describe_ending(search_progress_, verdict_, bench().chrome().can_share, card);
   if (!scene()) return card;
   const bool is_playing = phase() == Phase::Running;
-  describe_round(
-      *card_.answer, *played_,
-      {is_playing, is_playing ? !bench().playback().playing() : is_holding_,
-       bench().selection().presenting ? std::optional(highlighted_) : std::nullopt, offers_search(),
-       search_progress_, verdict_, is_stranger(), bench().selection().guide.outlook, work_.stake_in(card_)},
-      card);
+  describe_round(*card_.answer, *played_,
+                 {is_playing, is_playing ? !bench().playback().playing() : is_holding_,
+                  bench().selection().presenting ? std::optional(highlighted_) : std::nullopt,
+                  offers_search(), search_progress_, verdict_, is_stranger(),
+                  bench().selection().guide.outlook, work_.stake_in_words(card_)},
+                 card);
+  if (card.puzzle) card.puzzle->can_undo = cleared_.has_value();
   return card;
 }
 
@@ -297,10 +319,14 @@ void AnswerActivity::next() {
 }
 
 void AnswerActivity::next_moment() {
-  if (!presents_ || bench().chrome().card->button != kToContents) next();
+  const bool finishes = bench().chrome().card->finishes || is_unplayable_;
+  if (!presents_ || !finishes || !finishes_in_contents()) next();
 }
 
 void AnswerActivity::finish() {
+  if (!lacks_run()) note_finished();
+  if (card_.is_ending() && is_stranger())
+    return bench().steer(cmd::OpenAnswer{card_.chapter->answers.front().id});
   if (card_.reading == nullptr) return continue_course(item());
   if (const lab::Answer* next = card_.reading->after(*card_.answer).answer)
     return bench().steer(cmd::OpenAnswer{next->id});
@@ -420,11 +446,16 @@ std::string AnswerActivity::link_to(const classroom::AnswerPosition& position) c
 }
 
 std::string AnswerActivity::position_in_link() const {
-  return link_to(played_ ? position() : card_.position);
+  const std::string& result = card_.friends_result;
+  return link_to(played_ ? position() : card_.position) +
+         (result.empty() ? "" : "&result=" + base::query_encoded(result));
 }
 
 // Somebody else has not solved the puzzle, seen a hint or tried an option.
 Activity::SharedPosition AnswerActivity::position_to_share() const {
+  if (card_.is_ending() && card_.friends_result.empty() && !is_stranger())
+    return {"&result=" + classroom::result_of_story(bench().chrome().followed), "It shows your result.",
+            card_.answer->id};
   if (!played_) return StepPlayer::position_to_share();
   SharedPosition shared = StepPlayer::position_to_share();
   shared.query = link_to({.variant = position().variant,

@@ -44,7 +44,7 @@ class AnswerActivity final : public StepPlayer {
       override;  // a position of the switch or the slider, a button of a question, or a switch of the open board
   void start_over() override;
   void give_up() override;
-  void student_changed() override;
+  void student_changed(bool is_another) override;
   void show_solution() override;
   bool takes_command(const sim::Command& command) override;
   void acted(const sim::Command& command, bool on_new_branch) override;
@@ -81,7 +81,9 @@ class AnswerActivity final : public StepPlayer {
   void open_cluster(lab::Timeline cluster);
   Card make_card() const;
   std::string link_to(const classroom::AnswerPosition& position) const;
+  bool finishes_in_contents() const;
   const char* label_of_finish() const;
+  void note_finished();
   void finish();
   void open_previous();
   void arrive() override;
@@ -101,7 +103,8 @@ class AnswerActivity final : public StepPlayer {
   void go(classroom::AnswerStop to, Arrival arrival);
   // These are jobs for the loader. The last run stays until the next one is ready.
   lab::Resumable<> play_to(classroom::AnswerPosition to, Arrival arrival);
-  lab::Resumable<> open_run(classroom::PlayedAnswer played, Arrival arrival);
+  // `adds_moves`: its attack goes on from the one on the stage.
+  lab::Resumable<> open_run(classroom::PlayedAnswer played, Arrival arrival, bool adds_moves = false);
   lab::Resumable<> approach(Arrival arrival);
 
   // answer_rounds.cpp. The functions that return a bool say whether they have dealt with the button.
@@ -114,17 +117,17 @@ class AnswerActivity final : public StepPlayer {
   void choose_option(std::size_t number);
   void flip_switch(std::size_t number);
   void begin_search(const sim::WorldConfig& cluster);
-  bool is_stranger() const;
+  bool is_stranger() const;  // who has played no round of Invent Raft
   void arrive_in_round();
   void go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from);
   lab::Resumable<> play_moves(classroom::AnswerPosition to, std::size_t shown_from);
   lab::Resumable<> play_solution();
+  lab::Resumable<> try_attack_again(classroom::AnswerPosition to);
   void play_consequences(double real_s);
   void pace_detour(bool starts_anew);
   void show_promise();
 
   StudentWork& work_;
-  std::string student_ = work_.student();  // whose round this is
   const Host& host_;
   AnswerCard card_;
   std::optional<Opening> opening_;
@@ -134,7 +137,8 @@ class AnswerActivity final : public StepPlayer {
   bool presents_ = false;       // when the card was made
 
   // Of a round. They are not part of its position.
-  std::size_t highlighted_ = 0;  // index in PlayedAnswer::options()
+  std::size_t highlighted_ = 0;                       // index in PlayedAnswer::options()
+  std::optional<classroom::AnswerPosition> cleared_;  // before its moves were last taken away all at once
   std::size_t hints_seen_ = 0;
   double unread_s_ = 0;      // of the present caption
   bool is_holding_ = false;  // that caption, until the reader presses Play again

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/encoding.h"
 #include "classroom/answers/answer_check.h"
 #include "classroom/catalog/course.h"
 #include "viz/app/activities/answer_activity.h"
@@ -43,10 +44,7 @@ bool AnswerActivity::has_won() const {
 }
 
 bool AnswerActivity::is_stranger() const {
-  const auto is_done = [&](const lab::Answer& round) {
-    return bench().chrome().is_done(classroom::CourseItem{item().kind, round.id}.key());
-  };
-  return card_.is_built_in() && std::none_of(card_.chapter->answers.data(), card_.answer, is_done);
+  return card_.is_built_in() && !classroom::has_played_story(bench().chrome().followed);
 }
 
 bool AnswerActivity::offers_search() const {
@@ -56,13 +54,20 @@ bool AnswerActivity::offers_search() const {
 
 // Shows the consequences from move `shown_from` on, or their end if there is no such move.
 void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from) {
+  // A win that came with a link is not the reader's, even if they take its last move back and repeat it.
+  if (played_->attack->wins && position().solver == Solver::Unknown && !moves.empty())
+    to.solver = Solver::ShowMe;
+  if (moves.empty() && position().moves && position().moves->size() > 1) cleared_ = position();
+  if (!moves.empty()) cleared_.reset();
   to.moves = std::move(moves);
   to.step = to.first = std::nullopt;
   bench().loader().add(play_moves(std::move(to), shown_from));
 }
 
 lab::Resumable<> AnswerActivity::play_moves(classroom::AnswerPosition to, std::size_t shown_from) {
-  auto played = co_await classroom::play_answer_in_parts(*card_.answer, std::move(to));
+  const bool adds_moves = is_open_board() && played_->attack->leads_to(*to.moves, to.off);
+  auto playing = classroom::play_answer_in_parts(*card_.answer, std::move(to), &*played_->attack);
+  auto played = co_await playing;
   if (!played) co_return bench().say(played.error().message, true);
   classroom::AnswerPosition& position = played->position;
   const classroom::Attack& attack = *played->attack;
@@ -79,7 +84,7 @@ lab::Resumable<> AnswerActivity::play_moves(classroom::AnswerPosition to, std::s
   }
   if (attack.wins && !is_open_board())
     work_.note_attack(card_, attack.moves, position.solver == Solver::ShowMe);
-  co_await open_run(std::move(*played), Arrival::AtOnce);
+  co_await open_run(std::move(*played), Arrival::AtOnce, adds_moves);
 }
 
 void AnswerActivity::show_solution() {
@@ -91,6 +96,7 @@ void AnswerActivity::show_solution() {
 lab::Resumable<> AnswerActivity::play_solution() {
   classroom::AnswerPosition to = position();
   to.solver = Solver::ShowMe;
+  work_.note_show_me(card_);
   const auto friends = co_await classroom::play_attack_in_parts(*card_.answer, to.friends_moves, to.off);
   const lab::BoardSwitch* off = played_->switched_off();
   go_to_moves(to,
@@ -109,10 +115,19 @@ void AnswerActivity::flip_switch(std::size_t number) {
   const bool switches_on = to.off == number;
   to.off = switches_on ? std::nullopt : std::optional(number);
   to.friends_moves.clear();
-  if (!switches_on && to.solver != Solver::Unknown) moves.clear();
-  if (!switches_on || !has_won) to.solver = Solver::Unknown;
   hints_seen_ = 0;
+  if (!switches_on && to.solver != Solver::Unknown)
+    return bench().loader().add(try_attack_again(std::move(to)));
+  if (!has_won) to.solver = Solver::Unknown;
   go_to_moves(std::move(to), std::move(moves), switches_on && has_won ? 0 : SIZE_MAX);
+}
+
+lab::Resumable<> AnswerActivity::try_attack_again(classroom::AnswerPosition to) {
+  const auto again =
+      co_await classroom::play_attack_in_parts(*card_.answer, played_->attack->moves, to.off);
+  const bool wins = again && again->wins;
+  if (!wins) to.solver = Solver::Unknown;
+  go_to_moves(std::move(to), wins ? again->moves : lab::Moves(), SIZE_MAX);
 }
 
 void AnswerActivity::start_over() {
@@ -122,19 +137,16 @@ void AnswerActivity::start_over() {
   go_to_moves(std::move(to), {}, SIZE_MAX);
 }
 
-// Work without an ID goes to whoever enters one. Otherwise the moves on the screen are another student's.
-void AnswerActivity::student_changed() {
-  const std::string before = std::exchange(student_, work_.student());
-  if (before.empty() || before == student_ || !is_round()) return;
+void AnswerActivity::student_changed(bool is_another) {
+  if (!is_round()) return;
+  if (!is_another) return show_step();
+  cleared_.reset();
   hints_seen_ = 0;
   go(classroom::AnswerPosition{spec().usual}, Arrival::AtOnce);
 }
 
 void AnswerActivity::give_up() {
   if (!is_open_board()) return;
-  if (card_.is_built_in()) work_.note_followed(item().key());
-  if (card_.reading != nullptr && card_.reading->after(*card_.answer).answer == nullptr)
-    work_.note_followed(card_.reading->name);
   finish();
 }
 
@@ -168,6 +180,8 @@ bool AnswerActivity::back_in_round() {
   if (scene() == RoundScene::Question && to.first) {
     to.first.reset();
     go(std::move(to), Arrival::AtOnce);
+  } else if (cleared_ && scene() == RoundScene::AwaitsMove) {
+    go(*std::exchange(cleared_, std::nullopt), Arrival::AtOnce);
   } else if ((is_in_puzzle(*scene()) || has_won()) && !to.moves->empty()) {
     lab::Moves moves = played_->moves_so_far();
     if (!moves.empty()) moves.pop_back();
@@ -175,6 +189,7 @@ bool AnswerActivity::back_in_round() {
   } else if (classroom::stop_before(spec(), stop())) {
     return false;
   } else {
+    if (to.off || !to.friends_moves.empty()) return true;  // a link has them only together with moves
     to.step = to.hint = std::nullopt;
     to.moves.reset();
     go(std::move(to), Arrival::AtOnce);
@@ -204,8 +219,8 @@ void AnswerActivity::choose_option(std::size_t number) {
     to.first = variant;
     return go(std::move(to), Arrival::AtOnce);
   }
-  if (position().tried.empty()) work_.note_repair(card_, spec().variants[variant].name);
-  const std::string first = work_.turn_of(card_).first_repair;
+  const std::string first =
+      position().tried.empty() ? work_.note_repair(card_, spec().variants[variant].name) : "";
   const bool has_erred_before =
       std::any_of(spec().variants.begin(), spec().variants.end(), [&](const lab::AnswerVariant& one) {
         return !first.empty() && one.name == first && one.adds.empty() && !one.is_partly_right;
@@ -222,7 +237,6 @@ void AnswerActivity::choose_option(std::size_t number) {
 void AnswerActivity::arrive_in_round() {
   constexpr double kGlanceS = 0.6;
   constexpr double kLettersPerS = 30;
-  if (card_.is_solved) work_.note_solved(card_);
   const std::vector<classroom::PlayedAnswer::Option> options = played_->options();
   highlighted_ = 0;
   while (highlighted_ + 1 < options.size() && options[highlighted_].has_failed) ++highlighted_;
@@ -244,6 +258,12 @@ bool AnswerActivity::takes_command(const sim::Command& command) {
           awaits_move ? move_of(command, played_->attack->next, timeline().world()) : std::nullopt) {
     lab::Moves moves = *position().moves;
     moves.push_back(*move);
+    if (moves.size() > classroom::kMaxMovesOnOpenBoard) {
+      bench().say(
+          "A link holds at most " + base::grouped(moves.size() - 1) + " moves. Undo a move, or start over.",
+          true);
+      return true;
+    }
     go_to_moves(position(), moves, moves.size() - 1);
   } else {
     bench().say(awaits_move ? "That is no move in this turn. Click a server to see its moves."

@@ -31,8 +31,10 @@ base::Status AnswerRunner::play(const AnswerCard& card) {
   std::optional<AnswerActivity::Opening> opening;
   if (card.answer->run) {
     opening = classroom::play_nearest(*card.answer, card.position);
-    std::int64_t left = bench_.loader().events_per_part();
-    if (opening->advance(left) && !opening->result().played) return opening->result().played.error();
+    bool is_played = false;
+    bench_.frame_budget().spend([&](std::int64_t& left) { return is_played = opening->advance(left); },
+                                true);
+    if (is_played && !opening->result().played) return opening->result().played.error();
   }
   sessions_.leave();
   sessions_.set_place({});
@@ -66,6 +68,7 @@ base::Status AnswerRunner::play_as_linked(AnswerCard card, const lab::LinkParts&
                          : classroom::position_in_link(
                                *card.answer, {"moves=" + base::query_encoded(link.value("moves")), {}});
   if (moves) card.position = *moves;
+  if (link.has("result") && card.is_ending()) card.friends_result = link.value("result");
   if (!card.position.step && !is_round(*card.answer) && (host_.reduced_motion || link.has("paused")))
     card.position.step = 0;
   base::Status opened = play(card);
@@ -178,7 +181,7 @@ void AnswerRunner::carry_out(const cmd::AnswerCommand& command) {
         if (card != nullptr) bench_.notices().report(play(*card));
       },
       [&](const cmd::OpenLaboratory& open) {
-        bench_.loader().then([this, open] { open_laboratory(open); });
+        bench_.loader().then([this, open] { open_laboratory(open); }, "The laboratory was not opened.");
       },
       [&](const cmd::ReadChapter&) {
         if (card != nullptr && host_.open_chapter)

@@ -16,7 +16,7 @@ class AssignedScenarioActivity : public FreePlay {
   AssignedScenarioActivity(Workbench& bench, StudentWork& work, lab::Lesson lesson)
       : FreePlay(bench), work_(work), lesson_(std::move(lesson)) {}
 
-  Task task() const override { return {"lesson", lesson_.name, lesson_.title}; }
+  Task task() const override { return {Task::Kind::Lesson, lesson_.name, lesson_.title}; }
   void begin() override;
   void next() override;
   void leave() override { navigator().leave_activity(true); }

@@ -78,7 +78,12 @@ void ExerciseActivity::show() {
 }
 
 void ExerciseActivity::keep_submission() {
-  if (auto fresh = progress_.take_submission()) work_.add(std::move(*fresh), progress_.solved());
+  auto fresh = progress_.take_submission();
+  if (!fresh) return;
+  // A prediction can be submitted while its run plays, and then counts like any other.
+  const bool is_solved =
+      progress_.solved() || (fresh->attempts == 0 && classroom::judge(own(), fresh->work).solved);
+  work_.add(std::move(*fresh), is_solved);
 }
 
 // The answer was judged when it was given, so judging it again is not another attempt.
@@ -106,7 +111,7 @@ void ExerciseActivity::restore(const lab::KeptSession& /*session*/) {
 }
 
 // The exercise begins again as the new student's variant.
-void ExerciseActivity::student_changed() {
+void ExerciseActivity::student_changed(bool /*is_another*/) {
   const auto known = find_exercise(imported_, own().name);
   navigator().begin_exercise(known ? *known : own(), true);
 }

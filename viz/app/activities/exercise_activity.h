@@ -13,7 +13,7 @@ class ExerciseActivity : public FreePlay {
   ExerciseActivity(Workbench& bench, StudentWork& work, const ImportedTasks& imported, Exercising progress)
       : FreePlay(bench), work_(work), imported_(imported), progress_(std::move(progress)) {}
 
-  Task task() const override { return {"exercise", own().name, own().title}; }
+  Task task() const override { return {Task::Kind::Exercise, own().name, own().title}; }
   void begin() override;
   void end() override;
 
@@ -50,7 +50,7 @@ class ExerciseActivity : public FreePlay {
     session.exercise = own().has_rounds() ? "" : own().name;
   }
   void restore(const lab::KeptSession& session) override;
-  void student_changed() override;
+  void student_changed(bool is_another) override;
   // Restores the student's answer to an exercise that they have solved before.
   void show_solved();
   bool allows_edits() const override { return false; }

@@ -63,7 +63,7 @@ bool FreePlay::run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool 
         next && (!moment || next->follows))
       moment = next;
 
-    const std::vector<lab::Mark>& marks = cluster.marks();
+    const lab::Records<lab::Mark>& marks = cluster.marks();
     auto mark = std::partition_point(marks.begin(), marks.end(),
                                      [&](const lab::Mark& one) { return one.event <= before.event; });
     bool lingers = false;

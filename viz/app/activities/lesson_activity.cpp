@@ -116,7 +116,7 @@ lab::Resumable<> LessonActivity::play_steps_before(std::size_t step) {
     bench().load(std::string(bench().chrome().scenario), *own_);
     bench().seek(0);  // ends the slow way to the end of the recording
     show_skipping();
-    co_await classroom::run_until_in_parts(timeline(), own_->recording->at_us);
+    co_await timeline().run_until_in_parts(own_->recording->at_us);
   }
   classroom::EventBudget budget;
   for (open_cluster(); at_ < step; ++at_) {
@@ -299,11 +299,13 @@ void LessonActivity::show_answers(Card& card) const {
 }
 
 lab::Resumable<> LessonActivity::do_acts() {
-  constexpr std::uint64_t kStepsOfB = 500;
   if (!now().compares.empty()) begin_comparison();
   if (skips_to_) show_skipping();
-  while (bench().runs() != nullptr && !bench().runs()->keep_up(timeline(), kStepsOfB)) co_yield kStepsOfB;
   SideBySide* runs = bench().runs();
+  if (runs != nullptr) {
+    co_await runs->change_other().run_until_in_parts(timeline().now_us() - 1);
+    runs->keep_up(timeline());
+  }
   for (const sim::Command& command : now().acts) {
     if (const base::Status done = timeline().act(command); !done) bench().say(done.error().message, true);
     if (runs != nullptr) bench().notices().report(runs->change_other().act(command));
@@ -312,12 +314,7 @@ lab::Resumable<> LessonActivity::do_acts() {
 
 // Finds the times of the stops and of the goal in a copy of the cluster. Returns false if the goal does not come.
 lab::Resumable<bool> LessonActivity::foresee(std::int64_t patience_us) {
-  lab::Scenario so_far = timeline().recording(false);
-  so_far.recording->events.reset();  // so that it does not end between two events of the same time
-  lab::Timeline copy(std::move(so_far));
-  co_await classroom::run_until_in_parts(copy, timeline().now_us() - 1);
-  copy.seek_event(timeline().event_count());
-  if (copy.now_us() < timeline().now_us()) copy.run_until(timeline().now_us());
+  lab::Timeline copy = timeline().copy();
   classroom::EventBudget budget;
   run_ = co_await classroom::run_step(copy, now(), budget, patience_us);
   co_return run_.reached;
@@ -378,6 +375,7 @@ bool LessonActivity::is_on_path() const {
 }
 
 void LessonActivity::open_next_lesson() {
+  work_.note_followed(lesson_.name);
   if (bench().chrome().set) {
     if (!navigator().open_next_task(lesson_.name)) leave();
   } else if (is_on_path()) {

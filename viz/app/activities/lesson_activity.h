@@ -23,7 +23,7 @@ class LessonActivity : public StepPlayer {
   LessonActivity(Workbench& bench, StudentWork& work, lab::Lesson lesson)
       : StepPlayer(bench), work_(work), lesson_(std::move(lesson)) {}
 
-  Task task() const override { return {"lesson", lesson_.name, lesson_.title}; }
+  Task task() const override { return {Task::Kind::Lesson, lesson_.name, lesson_.title}; }
   void begin() override;
   void end() override;
 
@@ -46,6 +46,9 @@ class LessonActivity : public StepPlayer {
   void keep(lab::KeptSession& session) const override;
   void restore(const lab::KeptSession& session) override;
   std::size_t step() const override { return skips_to_.value_or(at_); }
+  void student_changed(bool is_another) override {
+    if (is_another) skip_to(0);
+  }
   void skip_to(std::size_t step) override;
   void too_long(const std::string& refusal) override;
   std::string experiment() const override { return now().experiment; }

@@ -20,7 +20,7 @@ class LevelActivity : public GameActivity {
         own_(std::move(own)),
         so_far_(std::move(so_far)) {}
 
-  Task task() const override { return {"exercise", own_.name, own_.title}; }
+  Task task() const override { return {Task::Kind::Exercise, own_.name, own_.title}; }
   void begin() override;
   void end() override;
 
@@ -38,7 +38,7 @@ class LevelActivity : public GameActivity {
   void trim(Frame& frame) const override;
 
   bool shares_cluster() const override { return false; }
-  void student_changed() override { navigator().begin_exercise(own_, true); }
+  void student_changed(bool /*is_another*/) override { navigator().begin_exercise(own_, true); }
 
  private:
   bool is_asked(const classroom::Turn& turn) const override;

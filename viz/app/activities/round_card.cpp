@@ -33,7 +33,7 @@ void describe_puzzle(const classroom::PlayedAnswer& round, RoundScene scene, con
   } else if (scene == RoundScene::FailedAttack) {
     card.verdict += " That did not work. " + attack.failure + " Undo, and try again.";
   } else if (attack.moves.empty()) {
-    card.verdict += base::text(' ', view.stake != nullptr ? view.stake : "Nothing happens until you move.");
+    card.verdict += base::text(' ', !view.stake.empty() ? view.stake : "Nothing happens until you move.");
   }
 }
 

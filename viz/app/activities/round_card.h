@@ -40,7 +40,7 @@ struct RoundView {
   std::optional<lab::RuleVerdict> verdict{};     // of the search
   bool is_stranger = false;                      // the reader has played none of the earlier rounds
   std::optional<classroom::Outlook> outlook{};   // on the open board
-  const char* stake = nullptr;                   // about the turn's point in an assignment
+  std::string stake{};                           // see StudentWork::stake_in_words()
 };
 
 // Adds what a round has beyond the card of an answer's step.

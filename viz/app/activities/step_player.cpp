@@ -53,7 +53,10 @@ void StepPlayer::continue_course(const classroom::CourseItem& after) const {
 }
 
 void StepPlayer::play(std::int64_t to_us) {
-  if (phase_ != Phase::Running) return void(timeline().run_until(to_us, kStepsPerFrame));
+  if (phase_ != Phase::Running) {
+    timeline().run_until(to_us, kStepsPerFrame);
+    return;
+  }
   const classroom::StepEnd end = target();
   const std::int64_t before_us = std::min(to_us, end.time_us - 1);
   if (before_us > timeline().now_us() && !timeline().run_until(before_us, kStepsPerFrame)) return;
@@ -70,17 +73,10 @@ void StepPlayer::begin_picture(double /*real_s*/) {
   if (phase_ != Phase::Running) next();  // Play does the same as the card's button
   if (bench().is_loading() || phase_ != Phase::Running) return;
   if (target().time_us <= timeline().now_us()) return play(timeline().now_us());
-  if (bench().playback().lacks_aim(target().time_us)) bench().loader().add(aim_at_target());
-}
-
-lab::Resumable<> StepPlayer::aim_at_target() {
-  constexpr std::uint64_t kStepsAtOnce = 1000;
-  const lab::KeptBranches branches = timeline().kept();
-  lab::Timeline copy(timeline().root_scenario());
-  for (std::uint64_t steps = kStepsAtOnce; !copy.restore(branches, steps); steps += kStepsAtOnce)
-    co_yield kStepsAtOnce;
-  co_await bench().playback().aim_in_parts(std::move(copy), target().time_us, longest_step_s(),
-                                           shortest_step_s());
+  Playback& playback = bench().playback();
+  if (playback.lacks_aim(target().time_us))
+    bench().loader().add(
+        playback.aim_in_parts(timeline().copy(), target().time_us, longest_step_s(), shortest_step_s()));
 }
 
 double StepPlayer::longest_step_s() const { return kLongestStepS; }

@@ -53,7 +53,6 @@ class StepPlayer : public Activity {
 
  private:
   std::optional<lab::BranchId> branch_of_b() const;
-  lab::Resumable<> aim_at_target();
 
   Phase phase_ = Phase::Ready;
   lab::BranchId branch_ = 0;

@@ -6,6 +6,12 @@
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
+namespace {
+
+constexpr const char* kOpenAssignmentFirst =
+    "Open the assignment's link first, because it contains this task.";
+
+}  // namespace
 
 // Shows the first exercise that has a recording.
 void SubmissionActivity::begin() {
@@ -13,6 +19,7 @@ void SubmissionActivity::begin() {
   const auto recorded = std::find_if(all.begin(), all.end(), [](const classroom::SubmittedWork& one) {
     return one.work.recording.has_value();
   });
+  if (all.empty()) bench().load(kNewClusterName, new_cluster());
   choose(recorded == all.end() ? 0 : static_cast<std::size_t>(recorded - all.begin()));
   bench().loader().add(judge_all());
 }
@@ -24,7 +31,21 @@ lab::Resumable<> SubmissionActivity::judge_all() {
       judgement = co_await classroom::judge_in_parts(*exercises_[i], all_.exercises[i].work);
     judgements_.push_back(std::move(judgement));
   }
+  for (const classroom::SubmittedTurn& turn : all_.turns) {
+    base::Result<classroom::Attack> attack = base::Error{kOpenAssignmentFirst};
+    if (const lab::Answer* round = round_of(turn))
+      attack = co_await classroom::play_attack_in_parts(*round, turn.moves, std::nullopt);
+    attacks_.push_back(std::move(attack));
+  }
+  if (chosen_ >= exercises_.size()) choose(chosen_);
   show();
+}
+
+const lab::Answer* SubmissionActivity::round_of(const classroom::SubmittedTurn& turn) const {
+  const auto found = std::find_if(rounds_.begin(), rounds_.end(), [&](const classroom::AssignedRound& one) {
+    return one.name == turn.round;
+  });
+  return found == rounds_.end() ? nullptr : found->answer;
 }
 
 void SubmissionActivity::too_long(const std::string& refusal) {
@@ -33,10 +54,13 @@ void SubmissionActivity::too_long(const std::string& refusal) {
 }
 
 void SubmissionActivity::choose(std::size_t submission) {
-  if (submission >= exercises_.size()) return;
+  if (submission >= exercises_.size() + all_.turns.size()) return;
   chosen_ = submission;
-  const classroom::SubmittedWork& one = all_.exercises[submission];
-  if (one.work.recording) {
+  if (submission >= exercises_.size()) {
+    const std::size_t turn = submission - exercises_.size();
+    if (turn < attacks_.size() && attacks_[turn])
+      bench().load(all_.turns[turn].round, attacks_[turn]->run.scenario);
+  } else if (const classroom::SubmittedWork& one = all_.exercises[submission]; one.work.recording) {
     bench().load(one.exercise, *one.work.recording);
   } else if (exercises_[submission]) {
     bench().load(one.exercise, exercises_[submission]->scenario);
@@ -67,13 +91,37 @@ void SubmissionActivity::show() {
     card.choices.push_back({mark, known ? known->title : one.exercise + " (unknown exercise)"});
     if (i != chosen_) continue;
     card.verdict = judged.refused.empty() ? judged.says : judged.refused;
-    if (!known) card.verdict = "Open the assignment's link first, because it contains this exercise.";
+    if (!known) card.verdict = kOpenAssignmentFirst;
     if (is_late) card.verdict += std::string(" ") + text::kNotAtFirst;
     card.is_good = mark == Mark::Right;
     if (!one.work.answer.empty()) card.verdict = "\"" + one.work.answer + "\" " + card.verdict;
   }
+  add_turns(card);
   card.leave = text::kEnough;
   bench().show(std::move(card));
+}
+
+void SubmissionActivity::add_turns(Card& card) const {
+  using Mark = Card::Choice::Mark;
+  for (std::size_t i = 0; i < all_.turns.size(); ++i) {
+    const classroom::SubmittedTurn& turn = all_.turns[i];
+    const lab::Answer* round = round_of(turn);
+    const bool is_judged = i < attacks_.size();
+    const bool wins = is_judged && attacks_[i] && attacks_[i]->wins;
+    const Mark mark = !is_judged || round == nullptr ? Mark::None
+                      : wins && !turn.was_shown      ? Mark::Right
+                                                     : Mark::Wrong;
+    card.choices.push_back({mark, round != nullptr ? round->question : turn.round + " (unknown turn)"});
+    if (exercises_.size() + i != chosen_) continue;
+    card.is_good = mark == Mark::Right;
+    card.verdict = !is_judged           ? unjudged_
+                   : !attacks_[i]       ? attacks_[i].error().message
+                   : turn.moves.empty() ? "No attack was submitted."
+                   : !wins              ? "These moves do not reach the goal."
+                   : turn.was_shown     ? "Show me was pressed first."
+                                        : "Won without Show me.";
+    if (!turn.moves.empty()) card.verdict.insert(0, lab::labels_of(turn.moves) + ". ");
+  }
 }
 
 }  // namespace raftarium::viz

@@ -1,10 +1,12 @@
 #pragma once
-// SubmissionActivity: a teacher looks at the work that a student has handed in. Each exercise is judged again, and
-// played as the student solved it.
+// SubmissionActivity: a teacher looks at the work that a student has handed in. Each exercise and each turn is judged
+// again, and played as the student solved it.
 
 #include <optional>
 #include <vector>
 
+#include "classroom/open_board/puzzle.h"
+#include "classroom/submissions/assigned_rounds.h"
 #include "classroom/submissions/submission.h"
 #include "viz/app/activities/free_play.h"
 
@@ -15,9 +17,13 @@ class SubmissionActivity : public FreePlay {
   // For each submission the student's variant of its exercise, or nullopt if that is unknown.
   using Exercises = std::vector<std::optional<classroom::Exercise>>;
 
-  // REQUIRES: the submission has submissions.
-  SubmissionActivity(Workbench& bench, Exercises exercises, classroom::Submission all)
-      : FreePlay(bench), exercises_(std::move(exercises)), all_(std::move(all)) {}
+  // `rounds`: those that are known. REQUIRES: the submission has work.
+  SubmissionActivity(Workbench& bench, Exercises exercises, std::vector<classroom::AssignedRound> rounds,
+                     classroom::Submission all)
+      : FreePlay(bench),
+        exercises_(std::move(exercises)),
+        rounds_(std::move(rounds)),
+        all_(std::move(all)) {}
 
   void begin() override;
   // The run becomes a session of its own, or a reload would open the submission again.
@@ -33,13 +39,18 @@ class SubmissionActivity : public FreePlay {
 
  private:
   lab::Resumable<> judge_all();
+  const lab::Answer* round_of(const classroom::SubmittedTurn& turn) const;  // null if it is unknown
   void show();
+  void add_turns(Card& card) const;
 
   Exercises exercises_;
+  std::vector<classroom::AssignedRound> rounds_;
   classroom::Submission all_;
+  std::vector<base::Result<classroom::Attack>>
+      attacks_;                                   // of the first turns, as far as they have been played
   std::vector<classroom::Judgement> judgements_;  // of the first exercises, as far as they have been judged
   std::string unjudged_ = "It is being judged.";  // stands for the others
-  std::size_t chosen_ = 0;
+  std::size_t chosen_ = 0;                        // among the exercises, and then the turns
 };
 
 }  // namespace raftarium::viz

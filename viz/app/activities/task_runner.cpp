@@ -192,7 +192,10 @@ void TaskRunner::repeat_exercise(const classroom::Exercise& exercise, std::uint3
 }
 
 void TaskRunner::open_next_exercise(const std::string& after) {
-  if (bench_.chrome().set) return void(open_next_task(after));
+  if (bench_.chrome().set) {
+    open_next_task(after);
+    return;
+  }
   // Exercises that are done are passed over.
   const auto& all = classroom::exercises();
   const auto here = std::find_if(all.begin(), all.end(), [&](const classroom::Exercise& one) {
@@ -253,9 +256,8 @@ bool TaskRunner::open_next_task(const std::string& after) {
 }
 
 base::Status TaskRunner::review(classroom::Submission submission) {
-  if (submission.exercises.empty())
-    return base::Error{"the submission of " + submission.student + " has no exercises" +
-                       (submission.turns.empty() ? "" : ", only turns; grading plays those again")};
+  if (!submission.has_work())
+    return base::Error{"the submission of " + submission.student + " has no exercises"};
   sessions_.keep();
   sessions_.set_place({});
   SubmissionActivity::Exercises exercises;
@@ -270,7 +272,14 @@ base::Status TaskRunner::review(classroom::Submission submission) {
         known ? std::optional(classroom::exercise_for(*known, submission.student, one.work.round))
               : std::nullopt);
   }
-  bench_.begin(std::make_unique<SubmissionActivity>(bench_, std::move(exercises), std::move(submission)));
+  std::vector<classroom::AssignedRound> rounds;
+  if (!submission.turns.empty()) rounds = classroom::turns_of(classroom::kStoryTask);
+  for (const classroom::OwnTask& own : catalog_.imported().all()) {
+    for (classroom::AssignedRound& round : classroom::turns_of(own.name, own.is_lesson ? own.text : ""))
+      rounds.push_back(std::move(round));
+  }
+  bench_.begin(std::make_unique<SubmissionActivity>(bench_, std::move(exercises), std::move(rounds),
+                                                    std::move(submission)));
   return {};
 }
 

@@ -72,14 +72,25 @@ void WelcomeActivity::end() {
   bench().playback().set_speed(kAutoSpeed);
 }
 
+// The user gets a healthy cluster, whichever scene was playing.
 void WelcomeActivity::leave() {
+  const sim::Command restart{.kind = sim::Command::Kind::Restart, .node = sim::kTheCrashed};
+  const std::vector<raft::NodeId> ids = timeline().world().members();
+  const auto is_down = [&](raft::NodeId id) {
+    return timeline().world().process(id) == sim::ProcessState::Crashed;
+  };
+  if (std::any_of(ids.begin(), ids.end(), is_down)) bench().notices().report(timeline().act(restart));
+  hand_over();
+}
+
+void WelcomeActivity::hand_over() {
   navigator().lesson_left(false);
   navigator().leave_activity(true);
   navigator().keep_session();
 }
 
 void WelcomeActivity::acted(const sim::Command& command, bool on_new_branch) {
-  leave();
+  hand_over();
   bench().activity().acted(command, on_new_branch);
 }
 

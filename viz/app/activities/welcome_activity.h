@@ -38,6 +38,7 @@ class WelcomeActivity : public Activity {
   enum class Scene : std::uint8_t { Election, Leader, Restart, Write, Committed, Crash };
 
   void open_cluster();
+  void hand_over();
   void enter(Scene scene);
   void show_card();
   bool is_scene_over() const;

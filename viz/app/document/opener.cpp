@@ -63,14 +63,6 @@ base::Result<lab::KeptSession> document_to_open(const classroom::Content& conten
   return session;
 }
 
-lab::Timeline timeline_of(const lab::KeptSession& session) {
-  lab::Scenario played = session.scenario;
-  played.cluster.hides_mistakes = !session.exercise.empty();
-  lab::Timeline timeline(std::move(played));
-  timeline.restore(session.branches);
-  return timeline;
-}
-
 }  // namespace
 
 base::Status Opener::open_built_in(const std::string& name) {
@@ -93,37 +85,27 @@ base::Status Opener::show_mechanism(const Mechanism& mechanism) {
   return {};
 }
 
-base::Status Opener::open_text(const std::string& name, const std::string& text) {
+Opener::Job Opener::open_text(std::string name, std::string text) {
   const classroom::Content content = classroom::recognise(name, text);
-  base::Status opened = open_content(content);
+  base::Status opened = co_await open_content(content);
   // While a teacher makes an assignment, the gallery stays, and lists the file.
   if (opened.ok() && content.link.empty() && !bench_.selection().gallery.making.on)
     bench_.selection().uncovers = true;
-  return opened;
+  co_return opened;
 }
 
-base::Status Opener::open_link(const std::string& link) {
+Opener::Job Opener::open_link(std::string link) {
   const classroom::Content content = classroom::recognise("shared", link);
-  base::Status opened = open_content(content);
-  if (!opened || content.kind != classroom::ContentKind::Scenario) return opened;
+  base::Status opened = co_await open_content(content);
+  if (!opened || content.kind != classroom::ContentKind::Scenario) co_return opened;
   const LinkParts parts = parts_of_link(content.link);
   if (!parts.has("nonstop") &&
       (bench_.timeline().scenario().recording || (parts.fragment.empty() && parts.has("t"))))
     bench_.greet();
-  return {};
+  co_return base::Status();
 }
 
-bool Opener::prepare_link(const std::string& link) {
-  const classroom::Content content = classroom::recognise("shared", link);
-  const bool is_linked = content.kind == classroom::ContentKind::Document && !content.link.empty();
-  const auto document = is_linked ? document_to_open(content) : base::Error{};
-  if (!document) loader_.cancel();
-  const bool has_more = document && loader_.advance(*document);
-  has_more ? bench_.notices().show_progress("Opening the link…") : bench_.notices().end_progress();
-  return has_more;
-}
-
-HistoryEntry::Outcome Opener::visit(const HistoryEntry& entry) {
+Opener::Job Opener::visit(HistoryEntry entry) {
   using Kind = classroom::ContentKind;
   const LinkParts parts = parts_of_link(entry.link);
   const classroom::Content content = classroom::recognise("shared", without_tasks(parts));
@@ -137,33 +119,36 @@ HistoryEntry::Outcome Opener::visit(const HistoryEntry& entry) {
   if (entry.lost_session && !has_work)
     note(base::Error{"This session is no longer stored: a device keeps the last twelve"});
   const bool is_bare = content.kind == Kind::Unknown && !entry.has_file && !links_dialog(parts);
-  HistoryEntry::Outcome outcome = HistoryEntry::Outcome::Opened;
-  if (entry.session && resume(*entry.session)) {
-    outcome = HistoryEntry::Outcome::Resumed;
+  visited_ = HistoryEntry::Outcome::Opened;
+  base::Status resumed = base::Error{};
+  if (entry.session) resumed = co_await resume(*entry.session);
+  if (resumed) {
+    visited_ = HistoryEntry::Outcome::Resumed;
     if (parts.has("present")) bench_.selection().presenting = true;
     if (parts.has("answer")) note(answers_.show(parts.value("answer")));
   } else if (is_bare && (entry.welcomes || (entry.link.empty() && !chrome_.followed.empty())) &&
              !has_any_part(parts, {"set", "t", "paused", "nonstop", "grade", "task"})) {
-    outcome = HistoryEntry::Outcome::Welcomed;
+    visited_ = HistoryEntry::Outcome::Welcomed;
     set_modes(parts);
   } else if ((is_bare && parts.has("set")) || (parts.has("gallery") && !has_work)) {
     set_modes(parts);  // the user chooses a task
   } else {
-    note(open_visited(content, entry));
+    note(co_await open_visited(content, entry));
     if (const auto time_us = parts.time_us(); !time_us) note(time_us.error());
   }
   if (!mistakes.empty()) bench_.say(mistakes, true);
-  return outcome;
+  co_return base::Status();
 }
 
-base::Status Opener::open_visited(const classroom::Content& content, const HistoryEntry& entry) {
+Opener::Job Opener::open_visited(const classroom::Content& content, const HistoryEntry& entry) {
   using Kind = classroom::ContentKind;
   const LinkParts parts = parts_of_link(content.link);
   const bool is_bare = content.kind == Kind::Unknown && !links_dialog(parts) && !parts.has("task");
   set_modes(parts);
-  base::Status opened = entry.has_file || is_bare ? base::Status() : open_content(content);
+  base::Status opened;
+  if (!entry.has_file && !is_bare) opened = co_await open_content(content);
   if (!entry.greets && chrome_.notice == text::kOpenedWithoutWork) bench_.notices().dismiss();
-  if (content.kind == Kind::Lesson || content.kind == Kind::Exercise) return opened;
+  if (content.kind == Kind::Lesson || content.kind == Kind::Exercise) co_return opened;
   if (!opened || (is_bare && !entry.has_file)) {
     bench_.notices().report(open_built_in(kScenarioOfBareLinks));
     show_moment(content.link);
@@ -175,7 +160,7 @@ base::Status Opener::open_visited(const classroom::Content& content, const Histo
   if (opened && entry.greets && is_run && !parts.has("nonstop") &&
       (parts.has("t") || parts.fragment.starts_with("#s=")))
     bench_.greet();
-  return opened;
+  co_return opened;
 }
 
 void Opener::set_nonstop() {
@@ -202,11 +187,16 @@ void Opener::open_dialog_link(const std::string& link) {
   }
 }
 
-base::Status Opener::open_content(const classroom::Content& content) {
+Opener::Job Opener::open_content(const classroom::Content& content) {
+  set_modes(parts_of_link(content.link));
+  if (content.kind == classroom::ContentKind::Document) co_return co_await open_document(content);
+  co_return open_at_once(content);
+}
+
+base::Status Opener::open_at_once(const classroom::Content& content) {
   using Kind = classroom::ContentKind;
   const std::string& link = content.link;
   const LinkParts parts = parts_of_link(link);
-  set_modes(parts);
   switch (content.kind) {
     case Kind::Unknown:
       if (parts.has("task"))
@@ -216,8 +206,6 @@ base::Status Opener::open_content(const classroom::Content& content) {
       return {};
     case Kind::Scenario:
       return open_scenario(content);
-    case Kind::Document:
-      return open_document(content);
     case Kind::Experiment: {
       if (link.empty()) return views_.open_experiment(content.name, content.bytes);
       base::Status opened = views_.open_experiment("experiment", link);
@@ -238,6 +226,7 @@ base::Status Opener::open_content(const classroom::Content& content) {
       auto submission = classroom::read_submission(content.name, content.bytes);
       return submission ? tasks_.review(std::move(*submission)) : submission.error();
     }
+    case Kind::Document:
     case Kind::ProgramRecording:  // the hosts have a view for it
     case Kind::FuzzResults:
     case Kind::Report:
@@ -309,7 +298,8 @@ base::Status Opener::open_task_link(const std::string& link) {
     return opened;
   }
   if (parts.has("exercise")) return open_linked_exercise(parts.value("exercise"));
-  if (has_any_part(parts, {"scenario", "answer"})) return open_text("shared", without_tasks(parts));
+  if (has_any_part(parts, {"scenario", "answer"}))
+    return open_at_once(classroom::recognise("shared", without_tasks(parts)));
   if (bench_.has_cluster()) bench_.open_popup("gallery");
   return {};
 }
@@ -329,7 +319,7 @@ base::Status Opener::go_to_step(const LinkParts& parts) {
 
 base::Status Opener::open_cluster_link(const std::string& link) {
   const LinkParts parts = parts_of_link(link);
-  if (lab::is_link(parts.fragment)) return open_text("shared", parts.fragment);
+  if (lab::is_link(parts.fragment)) return open_at_once(classroom::recognise("shared", parts.fragment));
   auto scenario = classroom::linked_scenario(parts.query);
   if (!scenario) return without_known_names(scenario.error());
   const std::string name = scenario->name;
@@ -353,12 +343,13 @@ void Opener::seek_as_linked(const std::string& link) {
   if (!time_us) bench_.say(time_us.error().message, true);
 }
 
-base::Status Opener::open_document(const classroom::Content& content) {
+Opener::Job Opener::open_document(const classroom::Content& content) {
   auto session = document_to_open(content);
-  if (!session) return session.error();
+  if (!session) co_return session.error();
   const lab::Answer* origin = classroom::find_answer(session->name).answer;
-  if (base::Status opened = continue_session(std::move(*session), {}, !content.link.empty()); !opened)
-    return opened;
+  Job continued = continue_session(std::move(*session), {}, !content.link.empty());
+  const base::Status opened = co_await continued;
+  if (!opened) co_return opened;
   // A file has no query to name the answer from which its run came, but that run is named after the answer.
   if (content.link.empty() && origin != nullptr && origin->run) {
     bench_.selection().stage.rows = origin->run->has_rows;
@@ -367,7 +358,7 @@ base::Status Opener::open_document(const classroom::Content& content) {
   const LinkParts parts = parts_of_link(content.link);
   if (parts.has("answer")) bench_.notices().report(answers_.show(parts.value("answer")));
   bench_.notices().report(look_as_linked(parts.query, bench_.screen().frame(), bench_.selection()));
-  return {};
+  co_return base::Status();
 }
 
 void Opener::look_as(const std::string& query) {
@@ -438,8 +429,7 @@ base::Status Opener::open_task_set(const std::string& link) {
   classroom::LinkedTasks read = classroom::read_task_set(link, known);
   if (read.set.names.empty()) return base::Error{std::move(read.wrong)};
   chrome_.set = std::move(read.set);
-  work_.catch_up();  // for the rounds of its story
-  work_.note_late();
+  work_.catch_up();
   bench_.selection().gallery.whole = false;
   bench_.selection().gallery.making.on = false;
   if (bench_.has_cluster()) bench_.open_popup("gallery");
@@ -448,32 +438,31 @@ base::Status Opener::open_task_set(const std::string& link) {
   return {};
 }
 
-bool Opener::resume(std::size_t number) {
-  for (const SessionStore::Entry& entry : sessions_.store().entries()) {
-    if (number == 0 ? entry.is_over() : entry.place.number != number) continue;
-    const base::Status opened = open_stored(entry.place);
+Opener::Job Opener::resume(std::size_t number) {
+  const std::vector<SessionStore::Entry> entries = sessions_.store().entries();
+  for (const SessionStore::Entry& entry : entries) {
+    if ((number == 0 ? entry.is_over() : entry.place.number != number) || !entry.is_for(work_.student()))
+      continue;
+    const base::Status opened = co_await open_stored(entry.place, !bench_.has_cluster());
     bench_.notices().report(opened);
     if (!opened) sessions_.warn_after_open(opened.error().message);
-    return opened.ok();
+    co_return opened;
   }
-  return false;
+  co_return base::Error{};
 }
 
-base::Status Opener::open_stored(const SessionStore::Place& place) {
+// A reload loses the undo history, by which "My cluster" returns from a counterexample to its origin.
+Opener::Job Opener::open_stored(SessionStore::Place place, bool with_origin) {
   auto kept = sessions_.store().take(place);
-  if (!kept) return kept.error();
-  if (kept->activity && kept->activity->origin != 0 && !bench_.has_cluster())
-    open_origin(kept->activity->origin);
-  return continue_session(std::move(*kept), place);
-}
-
-// A reload loses the undo history, by which "My cluster" returns from a counterexample.
-void Opener::open_origin(std::uint64_t first_stamp) {
-  for (const SessionStore::Entry& entry : sessions_.store().entries()) {
-    if (entry.place.first != first_stamp) continue;
-    auto kept = sessions_.store().take(entry.place);
-    return bench_.notices().report(kept ? continue_session(std::move(*kept), entry.place) : kept.error());
+  if (!kept) co_return kept.error();
+  const std::vector<SessionStore::Entry> entries = sessions_.store().entries();
+  for (const SessionStore::Entry& entry : entries) {
+    if (with_origin && kept->activity && kept->activity->origin != 0 &&
+        entry.place.first == kept->activity->origin)
+      bench_.notices().report(co_await open_stored(entry.place, false));
   }
+  Job continued = continue_session(std::move(*kept), place);
+  co_return co_await continued;
 }
 
 base::Status Opener::continue_activity(const lab::KeptSession& session, bool can_return) {
@@ -496,17 +485,22 @@ base::Status Opener::continue_activity(const lab::KeptSession& session, bool can
   return {};
 }
 
-base::Status Opener::continue_session(lab::KeptSession session, const SessionStore::Place& place,
-                                      bool is_linked) {
+Opener::Job Opener::continue_session(lab::KeptSession session, SessionStore::Place place, bool is_linked) {
   auto notes = notes_in(session);
-  if (!notes) return notes.error();
+  if (!notes) co_return notes.error();
   const std::optional<View> view = session.view.empty() ? View::Watch : view_named(session.view);
   if (!view)
-    return base::Error{"view: expected watch, compare, measure or logs, got \"" +
-                       base::printable(session.view) + '"'};
-  base::Result<lab::Timeline> played = is_linked ? loader_.finish(session) : timeline_of(session);
-  if (!played) return played.error();
-  lab::Timeline& timeline = *played;
+    co_return base::Error{"view: expected watch, compare, measure or logs, got \"" +
+                          base::printable(session.view) + '"'};
+  lab::Scenario played = session.scenario;
+  played.cluster.hides_mistakes = !session.exercise.empty();
+  lab::Timeline timeline(std::move(played));
+  lab::Resumable<bool> restoring = bench_.opening().simulate(
+      timeline.restore(session.branches), timeline, session.branches.simulated_us(),
+      is_linked ? classroom::EventBudget::kMaxEvents : raft::kNoLimit);
+  const bool is_restored = co_await restoring;
+  if (!is_restored)
+    co_return base::Error{"link: " + classroom::EventBudget().refusal() + "; ask for a file instead"};
   const bool can_return = sessions_.leave();
   if (!session.brings.empty()) bench_.notices().report(catalog_.import_link(session.brings));
   const bool in_lesson = !session.lesson.name.empty() &&
@@ -532,7 +526,7 @@ base::Status Opener::continue_session(lab::KeptSession session, const SessionSto
                    lab::explain_difference(session.release),
                true);
   }
-  return {};
+  co_return base::Status();
 }
 
 }  // namespace raftarium::viz

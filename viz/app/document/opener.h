@@ -13,7 +13,6 @@
 #include "viz/actions/suggestions.h"
 #include "viz/app/activities/answer_runner.h"
 #include "viz/app/activities/task_runner.h"
-#include "viz/app/document/document_loader.h"
 #include "viz/app/document/session_manager.h"
 #include "viz/app/document/view_manager.h"
 #include "viz/app/editors/settings_editor.h"
@@ -36,6 +35,9 @@ struct HistoryEntry {
 
 class Opener {
  public:
+  // What may have to simulate a document is a job for Workbench::opening().
+  using Job = lab::Resumable<base::Status>;
+
   // REQUIRES: all of them outlive this.
   Opener(Chrome& chrome, Workbench& bench, SessionManager& sessions, Catalog& catalog, StudentWork& work,
          TaskRunner& tasks, SubmissionDesk& desk, SettingsEditor& settings, Comparer& comparer,
@@ -55,14 +57,13 @@ class Opener {
   base::Status open_built_in(const std::string& name);
   base::Status show_mechanism(const Mechanism& mechanism);
   // The text of a scenario, lesson, exercise, submission or link. `name` is its file's, for messages and links.
-  base::Status open_text(const std::string& name, const std::string& text);
+  Job open_text(std::string name, std::string text);
   // A shared link, or the part of it after the address.
-  base::Status open_link(const std::string& link);
-  // Does a short part of the work of opening this link, and returns whether more is left. Only a notice shows until
-  // the link is opened, which does the rest. Any other link, also an empty one, ends that work.
-  bool prepare_link(const std::string& link);
+  Job open_link(std::string link);
   // Shows something even if the link has mistakes, and reports them in a notice. The caller begins the welcome.
-  HistoryEntry::Outcome visit(const HistoryEntry& entry);
+  Job visit(HistoryEntry entry);
+  HistoryEntry::Outcome visited() const { return visited_; }  // by the last visit()
+  base::Status import_tasks(const std::string& link);
   // Plays without slow motion and without stops at explanations.
   void set_nonstop();
   // Asks for the student's ID first, if the exercise is part of an assignment or a teacher's own.
@@ -70,25 +71,25 @@ class Opener {
   base::Status open_exercise_text(const std::string& name, const std::string& json);
   // The same lesson after its text has changed, at the same step.
   base::Status reopen_lesson(const std::string& name, const std::string& markdown);
-  // Continues the stored session with this number, or the newest one if it is 0. Returns false if there is none.
-  bool resume(std::size_t number);
+  // Continues the stored session with this number, or the newest one if it is 0. The error is empty if there is
+  // none.
+  Job resume(std::size_t number);
   // Opens a session of this device. With an empty place, it is stored as a new one.
-  base::Status continue_session(lab::KeptSession session, const SessionStore::Place& place,
-                                bool is_linked = false);
+  Job continue_session(lab::KeptSession session, SessionStore::Place place, bool is_linked = false);
   // Applies the part of a link's query that describes the view (link_view.h), the settings and the comparison. The user
   // is told what is wrong with it.
   void look_as(const std::string& query);
 
  private:
-  base::Status open_visited(const classroom::Content& content, const HistoryEntry& entry);
+  Job open_visited(const classroom::Content& content, const HistoryEntry& entry);
   void set_modes(const lab::LinkParts& parts);
   void show_moment(const std::string& link);
   void open_dialog_link(const std::string& link);
-  base::Status import_tasks(const std::string& link);
   base::Status open_cluster_link(const std::string& link);
-  base::Status open_content(const classroom::Content& content);
+  Job open_content(const classroom::Content& content);
+  base::Status open_at_once(const classroom::Content& content);
   base::Status open_scenario(const classroom::Content& content);
-  base::Status open_document(const classroom::Content& content);
+  Job open_document(const classroom::Content& content);
   base::Status open_table(const classroom::Content& content);
   base::Status open_answer_link(const std::string& link);
   base::Status open_task_link(const std::string& link);
@@ -96,8 +97,7 @@ class Opener {
   void seek_as_linked(const std::string& link);
   base::Status open_lesson_text(const std::string& name, const std::string& markdown);
   base::Status open_task_set(const std::string& link);
-  base::Status open_stored(const SessionStore::Place& place);
-  void open_origin(std::uint64_t first_stamp);
+  Job open_stored(SessionStore::Place place, bool with_origin);
   base::Status continue_activity(const lab::KeptSession& session, bool can_return);
 
   Chrome& chrome_;
@@ -111,7 +111,7 @@ class Opener {
   Comparer& comparer_;
   ViewManager& views_;
   AnswerRunner& answers_;
-  DocumentLoader loader_;
+  HistoryEntry::Outcome visited_ = HistoryEntry::Outcome::Opened;
 };
 
 }  // namespace raftarium::viz

@@ -12,15 +12,31 @@ lab::Resumable<> job_that_calls(std::function<void()> call) {
 
 }  // namespace
 
+std::uint64_t FrameBudget::spend(base::FunctionRef<bool(std::int64_t&)> advance, bool is_first) const {
+  constexpr std::int64_t kFirstSlice = 5000;
+  constexpr std::int64_t kSlice = 500;
+  const double until_s = now_s ? now_s() + (is_first ? 0.035 : 0.02) : 0;
+  std::int64_t spent = 0;
+  for (std::int64_t slice = !now_s ? events : is_first ? kFirstSlice : kSlice;; slice = kSlice) {
+    std::int64_t left = slice;
+    const bool is_done = advance(left);
+    spent += slice - left;
+    if (is_done || !now_s || now_s() >= until_s) return static_cast<std::uint64_t>(spent);
+  }
+}
+
 void RunLoader::add(lab::Resumable<> job) {
   (is_running_ ? added_ : jobs_).push_back(std::move(job));
   if (is_running_ || jobs_.size() > 1) return;
-  budget_ = classroom::EventBudget();
+  budget_ = classroom::EventBudget(max_events_);
+  otherwise_ = "";
   static_cast<void>(advance());  // the budget is new
 }
 
-void RunLoader::then(std::function<void()> call) {
-  jobs_.empty() ? call() : add(job_that_calls(std::move(call)));
+void RunLoader::then(std::function<void()> call, const char* otherwise) {
+  if (jobs_.empty()) return call();
+  if (*otherwise != 0) otherwise_ = otherwise;
+  add(job_that_calls(std::move(call)));
 }
 
 base::Status RunLoader::advance() {
@@ -28,15 +44,18 @@ base::Status RunLoader::advance() {
     cancel();
     return base::Error{budget_.refusal()};
   }
-  std::int64_t left = events_per_part_;
   is_running_ = true;
+  budget_.spend(frame_.spend([&](std::int64_t& left) { return advance_jobs(left); }, budget_.spent() == 0));
+  is_running_ = false;
+  return {};
+}
+
+bool RunLoader::advance_jobs(std::int64_t& left) {
   while (!jobs_.empty() && jobs_.front().advance(left)) {
     jobs_.pop_front();
     for (; !added_.empty(); added_.pop_back()) jobs_.push_front(std::move(added_.back()));
   }
-  is_running_ = false;
-  budget_.spend(static_cast<std::uint64_t>(events_per_part_ - left));
-  return {};
+  return jobs_.empty();
 }
 
 void RunLoader::cancel() {

@@ -39,7 +39,10 @@ void SessionManager::announce(bool stays) const {
   if (!host_.opened) return;
   const Activity::Task task = bench_.activity().task();
   Opened now{"scenario", bench_.chrome().scenario, place_.number, {}, stays};
-  if (bench_.is_led()) now.kind = task.kind, now.name = task.name;
+  if (bench_.is_led()) {
+    now.kind = task.word();
+    now.name = task.name;
+  }
   if (const auto brings = imported_.link_to(task.name, bench_.chrome().set)) now.brings = *brings;
   host_.opened(now);
 }
@@ -90,7 +93,8 @@ void SessionManager::put(bool is_over, bool even_untouched) {
   }
   const std::string title = now.lesson.name.empty() ? now.scenario.title : activity.task().title;
   const bool fitted_before =
-      std::exchange(fits_, store_.put(place_, title, is_over ? "" : how_far(now), now));
+      std::exchange(fits_, store_.put(place_, title, is_over ? "" : how_far(now), now,
+                                      bench_.is_led() ? bench_.chrome().student : ""));
   if (fitted_before && !fits_)
     bench_.say("This session has become too large to store on this device. Save it as a file.", true);
 }
@@ -107,13 +111,20 @@ bool SessionManager::leave() {
   if (!bench_.has_cluster() || bench_.is_finished_lesson() || (is_disposable && !is_worth_storing(bench_)))
     return false;
   bench_.history().record({.document = bench_.document(), .place = std::exchange(place_, {})}, false);
-  bench_.take();
+  left_.emplace(bench_.serial(), bench_.take().value().timeline);
   return true;
 }
 
-void SessionManager::travel(Direction direction) {
+lab::Resumable<base::Status> SessionManager::travel(Direction direction) {
+  const Document wanted = bench_.history().steps(direction).back().document;
+  const bool leaves = wanted.serial != bench_.serial();
+  lab::Timeline runs = !leaves                                  ? bench_.timeline().copy()
+                       : left_ && left_->first == wanted.serial ? left_->second.copy()
+                                                                : lab::Timeline(*wanted.runs.original);
+  lab::Resumable<bool> reverting =
+      bench_.opening().simulate(runs.revert(wanted.runs), runs, wanted.runs.simulated_us());
+  co_await reverting;
   const Document present = bench_.document();
-  const bool leaves = bench_.history().steps(direction).back().document.serial != present.serial;
   if (leaves) keep();
   // Settings show in every view. Any other edit is taken back in the view in which it was made.
   const UndoHistory::Step& ahead = bench_.history().steps(direction).back();
@@ -123,13 +134,14 @@ void SessionManager::travel(Direction direction) {
   if (leaves) {
     bench_.begin_free_play();
     place_ = next.place;
+    left_.emplace(bench_.serial(), bench_.timeline().copy());
   }
-  bench_.revert(next.document);
+  bench_.revert(next.document, std::move(runs));
   bench_.notices().dismiss();
   bench_.activity().reverted();
-  if (!leaves) return;
-  if (bench_.selection().shows_decisions()) bench_.screen().mark_violations_seen();
-  announce();
+  if (leaves && bench_.selection().shows_decisions()) bench_.screen().mark_violations_seen();
+  if (leaves) announce();
+  co_return base::Status();
 }
 
 }  // namespace raftarium::viz

@@ -2,6 +2,8 @@
 // SessionManager: makes sure that nothing the user has done is lost. It stores the open session when they open
 // something else or leave, lets Undo return to it, and tells the host which session is open.
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -26,8 +28,9 @@ class SessionManager {
   // Stores the session and ends its activity, so that something else can be opened. Returns true if Undo leads back to
   // it; then there is no cluster until something is opened.
   bool leave();
-  // Undo and Redo, which may lead into another session. REQUIRES: Workbench::can_travel().
-  void travel(Direction direction);
+  // Undo and Redo, which may lead into another session. A job for Workbench::opening().
+  // REQUIRES: Workbench::can_travel().
+  lab::Resumable<base::Status> travel(Direction direction);
   // The open document, as it is stored. REQUIRES: there is one.
   lab::KeptSession session() const;
   // Calls Host::opened. `stays`: see Opened::stays.
@@ -50,6 +53,8 @@ class SessionManager {
   SessionStore::Place place_;
   bool fits_ = true;  // false once the user was told that the session is too large
   std::string warning_;
+  // The runs of the last document that was left, by its serial, so that the way back needs no simulation.
+  std::optional<std::pair<std::uint64_t, lab::Timeline>> left_;
 };
 
 }  // namespace raftarium::viz

@@ -16,10 +16,10 @@ namespace {
 std::string name_of_place(std::size_t number) { return "session " + std::to_string(number); }
 
 // A place contains a line and then the session. The line has the stamp, the title, how far the user got, the first
-// stamp and the number of acts, separated by tabs. Earlier versions wrote only the first three.
+// stamp, the number of acts and the student, separated by tabs. Earlier versions wrote only the first three.
 std::optional<SessionStore::Entry> entry_in(std::size_t number, std::string_view text) {
   std::string_view head = text.substr(0, text.find('\n'));
-  std::array<std::string_view, 5> fields;
+  std::array<std::string_view, 6> fields;
   std::size_t count = 0;
   for (std::size_t end = 0; end != head.npos && count < fields.size(); ++count) {
     end = head.find('\t');
@@ -31,7 +31,8 @@ std::optional<SessionStore::Entry> entry_in(std::size_t number, std::string_view
   return SessionStore::Entry{{number, *stamp, number_in(fields[3]).value_or(0)},
                              std::string(fields[1]),
                              std::string(fields[2]),
-                             number_in(fields[4]).value_or(0)};
+                             number_in(fields[4]).value_or(0),
+                             std::string(fields[5])};
 }
 
 std::string in_one_line(std::string text) {
@@ -74,11 +75,13 @@ std::vector<SessionStore::Entry> SessionStore::entries() const {
 }
 
 bool SessionStore::put(Place& place, const std::string& title, const std::string& line,
-                       const lab::KeptSession& session) {
+                       const lab::KeptSession& session, std::string student) {
   if (!keep_ || !kept_) return false;
   const std::string json = to_json(session);
   if (json.size() > kMostBytes) return false;
-  if (!holds(place)) {
+  if (const std::optional<Entry> before = entry_at(place)) {
+    if (!before->student.empty()) student = before->student;
+  } else {
     const std::vector<Entry> all = entries();
     place = {all.size() < kPlaces ? 1 : least_missed(all).place.number};
     const auto taken = [&](const Entry& entry) { return entry.place.number == place.number; };
@@ -89,7 +92,7 @@ bool SessionStore::put(Place& place, const std::string& title, const std::string
   if (place.first == 0) place.first = place.stamp;
   keep_(name_of_place(place.number),
         base::text(place.stamp, "\t", in_one_line(title), "\t", in_one_line(line), "\t", place.first, "\t",
-                   acts_in(session.branches), "\n", json));
+                   acts_in(session.branches), "\t", in_one_line(student), "\n", json));
   return true;
 }
 
@@ -108,14 +111,14 @@ base::Result<lab::KeptSession> SessionStore::take(const Place& place) {
                      " aside\": " + session.error().message};
 }
 
-bool SessionStore::holds(const Place& place) const {
-  if (place.number == 0 || !kept_) return false;
-  const auto entry = entry_in(place.number, kept_(name_of_place(place.number)));
-  return entry && entry->place.stamp == place.stamp;
+std::optional<SessionStore::Entry> SessionStore::entry_at(const Place& place) const {
+  if (place.number == 0 || !kept_) return std::nullopt;
+  auto entry = entry_in(place.number, kept_(name_of_place(place.number)));
+  return entry && entry->place.stamp == place.stamp ? entry : std::nullopt;
 }
 
 void SessionStore::clear(const Place& place) {
-  if (keep_ && holds(place)) keep_(name_of_place(place.number), "");
+  if (keep_ && entry_at(place)) keep_(name_of_place(place.number), "");
 }
 
 }  // namespace raftarium::viz

@@ -7,10 +7,12 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "base/result.h"
+#include "json/limits.h"
 #include "lab/timeline/kept_session.h"
 
 namespace raftarium::viz {
@@ -18,7 +20,7 @@ namespace raftarium::viz {
 class SessionStore {
  public:
   static constexpr std::size_t kPlaces = 12;
-  static constexpr std::size_t kMostBytes = 250'000;  // of one session
+  static constexpr std::size_t kMostBytes = json::kMaxJsonBytes;  // of one session, as of a file
 
   // Host::keep and Host::kept. Either may be empty.
   using Keep = std::function<void(const std::string& name, const std::string& text)>;
@@ -36,21 +38,24 @@ class SessionStore {
     std::string title;
     std::string line;  // how far the user got; empty: it is finished, and the gallery does not offer it
     std::uint64_t acts = 0;
+    std::string student{};  // whose task it is; empty: anyone may open it
+    bool is_for(const std::string& id) const { return student.empty() || student == id; }
     bool is_over() const { return line.empty(); }
   };
 
   // Newest first.
   std::vector<Entry> entries() const;
-  // Stores the session and updates its place. Returns false if it is too large or the host stores nothing.
-  bool put(Place& place, const std::string& title, const std::string& line,
-           const lab::KeptSession& session);
+  // Stores the session and updates its place. Returns false if it is too large or the host stores nothing. A
+  // session stays with its first student.
+  bool put(Place& place, const std::string& title, const std::string& line, const lab::KeptSession& session,
+           std::string student = {});
   // If the session cannot be read, because it is damaged or from a newer version, it is renamed. The error says so.
   base::Result<lab::KeptSession> take(const Place& place);
   void clear(const Place& place);
 
  private:
-  // Returns whether the place still contains what was stored with this stamp.
-  bool holds(const Place& place) const;
+  // Returns nullopt unless the place still contains what was stored with this stamp.
+  std::optional<Entry> entry_at(const Place& place) const;
 
   Keep keep_;
   Kept kept_;

@@ -40,8 +40,9 @@ base::Result<std::string> Sharing::link_of_task(const std::string& position, boo
   const std::optional<TaskSet>& set = bench_.chrome().set;
   const auto brings = imported_.link_to(task.name, set);
   if (!brings) return brings.error();
-  return base::text('?', task.kind, '=', base::query_encoded(task.name), position,
-                    set && !is_address ? "&" + to_link(*set).substr(1) : "", *brings);
+  return lab::with_short_query(base::text('?', task.word(), '=', base::query_encoded(task.name), position,
+                                          set && !is_address ? "&" + to_link(*set).substr(1) : "",
+                                          *brings));
 }
 
 void Sharing::dare() {
@@ -50,8 +51,9 @@ void Sharing::dare() {
 }
 
 void Sharing::share_task(const Activity::SharedPosition& position) {
-  const auto link = position.answer.empty() ? link_of_task(position.query, false)
-                                            : "?answer=" + position.answer + position.query;
+  const auto link = position.answer.empty()
+                        ? link_of_task(position.query, false)
+                        : lab::with_short_query("?answer=" + position.answer + position.query);
   if (!link) return bench_.say(link.error().message, true);
   bench_.notices().copy(host_.share, *link, "Link", bench_.is_exercising() ? text::kSharedWithoutWork : "",
                         position.remark);

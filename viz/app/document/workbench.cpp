@@ -1,9 +1,11 @@
 #include "viz/app/document/workbench.h"
 
-#include <string_view>
+#include <algorithm>
 #include <utility>
 
+#include "base/encoding.h"
 #include "classroom/catalog/library.h"
+#include "json/limits.h"
 #include "lab/scenario/release.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/scripted_cluster.h"
@@ -16,6 +18,26 @@
 #include "viz/frame/summary.h"
 
 namespace raftarium::viz {
+namespace {
+
+// The limit of a saved file that these runs exceed, or an empty text.
+std::string exceeded_limit(const lab::Timeline& runs) {
+  constexpr std::size_t kRoomForNotes = 32U << 10U;
+  if (runs.branches().size() > lab::kMaxKeptBranches)
+    return base::grouped(lab::kMaxKeptBranches) + " branches. Delete a branch";
+  const auto is_scripted = [](const lab::Action& action) { return !action.step; };
+  const std::vector<lab::Action>& actions = runs.scenario().actions;
+  const auto scripted =
+      static_cast<std::size_t>(std::count_if(actions.begin(), actions.end(), is_scripted));
+  if (scripted + runs.journal().size() > lab::kMaxActions)
+    return base::grouped(lab::kMaxActions) + " actions in a branch. Go back to an earlier moment";
+  const lab::KeptSession session{"runs", false, false, runs.root_scenario(), runs.kept(), {}};
+  return to_json(session).size() + kRoomForNotes > json::kMaxJsonBytes
+             ? "1 MiB. Delete a branch or an action"
+             : "";
+}
+
+}  // namespace
 
 Workbench::Workbench(Chrome& chrome, Pacer& pacer, std::function<void()> cleared)
     : chrome_(chrome),
@@ -106,18 +128,18 @@ Document Workbench::document() const {
   return document;
 }
 
-void Workbench::revert(const Document& document) {
+void Workbench::revert(const Document& document, lab::Timeline runs) {
   const std::int64_t timeout_us = has_cluster() ? timeline().scenario().cluster.shortest_election_us() : 0;
   runs_.reset();
   if (has_cluster() && document.serial == serial_) {
     source_.cancel_seek();
     const sim::WorldConfig cluster = timeline().scenario().cluster;
-    timeline().revert(document.runs);
+    timeline() = std::move(runs);
     source_.rebuild();
     if (!lab::is_same_cluster(cluster, timeline().scenario().cluster)) forget_ids();
   } else {
     forget_ids();
-    put({lab::Timeline(document.runs), document.name, document.built_in});
+    put({std::move(runs), document.name, document.built_in});
     serial_ = document.serial;
     selection().answer = document.answer;
   }
@@ -139,6 +161,16 @@ void Workbench::edit(const std::function<void()>& change, const std::string& set
   if (!has_cluster() || serial_ != before.serial) return;
   if (has_variant() && runs_->other().branch() == timeline().branch()) runs_.reset();
   const Document after = document();
+  const bool has_grown = after.runs.actions() > before.runs.actions() ||
+                         after.runs.branches.size() > before.runs.branches.size();
+  if (const std::string limit = has_grown ? exceeded_limit(timeline()) : ""; !limit.empty()) {
+    lab::Timeline runs = timeline().copy();
+    runs.revert(before.runs).finish();
+    revert(before, std::move(runs));
+    return say(
+        "That was not done, because a run can be saved only up to " + limit + ", or start a new run.",
+        true);
+  }
   if (after.runs.branch != before.runs.branch) note_change();
   if (!after.has_same_content(before)) {
     history_.record({std::move(before), setting, is_led()}, continues || !setting.empty());
@@ -237,7 +269,7 @@ void Workbench::forget_ids() {
 
 // The activity before may be the caller, so it is deleted later.
 void Workbench::begin(std::unique_ptr<Activity> activity) {
-  if (is_led() || *activity->task().kind != 0) {
+  if (is_led() || activity->task().kind != Activity::Task::Kind::None) {
     end_comparison();
     set_view(View::Watch);
     set_notes({.table = notes_.table});  // a task's question may have a cluster of its own
@@ -255,9 +287,9 @@ void Workbench::begin_free_play() { begin(std::make_unique<FreePlay>(*this)); }
 
 bool Workbench::is_loading() const { return loader_.is_busy() && activity_->waits_for_loader(); }
 
-bool Workbench::is_led() const { return *activity_->task().kind != 0; }
+bool Workbench::is_led() const { return activity_->task().kind != Activity::Task::Kind::None; }
 
-bool Workbench::is_exercising() const { return std::string_view(activity_->task().kind) == "exercise"; }
+bool Workbench::is_exercising() const { return activity_->task().kind == Activity::Task::Kind::Exercise; }
 
 void Workbench::show(std::optional<Card> card) {
   if (card) card->id = ++cards_;
@@ -278,6 +310,11 @@ bool Workbench::carry_out(const sim::Command& command) {
       (command.kind == Act::Crash || command.kind == Act::Pause || command.kind == Act::Isolate);
   std::string refusal = activity_->refusal(command);
   const base::Status done = refusal.empty() ? screen_.act(command) : base::Error{std::move(refusal)};
+  if (!done && selection().form) {
+    selection().form->error = done.error().message;
+    open_popup("form");
+    return false;
+  }
   notices_.report(done);
   if (!done) return false;
   is_finished_lesson_ = false;
@@ -328,8 +365,17 @@ void Workbench::revise_other(lab::Scenario scenario) {
 
 void Workbench::seek(std::int64_t time_us) {
   if (!has_cluster()) return;
-  source_.seek_gradually(time_us);
+  approach(std::max<std::int64_t>(0, time_us), true);
   screen_.frame();
+}
+
+void Workbench::approach(std::int64_t time_us, bool is_first) {
+  source_.cancel_seek();
+  if (time_us < timeline().now_us()) return timeline().seek_time(time_us);
+  lab::Resumable<> way = timeline().run_until_in_parts(time_us);
+  bool has_arrived = false;
+  frame_budget_.spend([&](std::int64_t& left) { return has_arrived = way.advance(left); }, is_first);
+  if (!has_arrived) source_.set_seek_target(time_us);
 }
 
 // A job may load a cluster, which would dismiss what was said about the link meanwhile.
@@ -337,14 +383,18 @@ void Workbench::continue_loading() {
   if (is_loading()) notices_.end_progress();
   const std::string said = chrome_.notice;
   const bool is_bad = chrome_.notice_is_bad;
-  if (const base::Status done = loader_.advance(); !done) activity_->too_long(done.error().message);
+  if (const base::Status done = loader_.advance(); !done) {
+    const std::string dropped = loader_.dropped();
+    activity_->too_long(done.error().message);
+    if (!dropped.empty()) say(dropped + ' ' + chrome_.notice, true);
+  }
   if (chrome_.notice.empty() && !said.empty()) say(said, is_bad);
   pacer_.invalidate();
 }
 
 void Workbench::continue_seek() {
   const std::int64_t target_us = *source_.seek_target_us();
-  source_.seek_gradually(target_us);
+  approach(target_us, false);
   if (is_seeking()) {
     return notices_.show_progress(kept("Seeking to " + text::seconds(target_us, 1) + " s, now at " +
                                        text::seconds(timeline().now_us(), 1) +
@@ -390,7 +440,8 @@ void Workbench::advance(double real_s, bool has_dialog) {
   if (loader_.is_busy() && !(has_dialog && is_loading())) continue_loading();
   if (is_about_runs(view()) && !is_loading()) activity_->begin_picture(real_s);
   if (is_loading()) {
-    has_dialog ? notices_.end_progress() : notices_.show_progress(text::kPreparingRun);
+    if (has_dialog) notices_.end_progress();
+    if (!has_dialog) notices_.show_progress(text::kPreparingRun);
   } else if (is_seeking()) {
     continue_seek();
   } else if (shows_preview_) {

@@ -12,7 +12,7 @@
 
 #include "viz/app/activities/navigator.h"
 #include "viz/app/document/changed_settings.h"
-#include "viz/app/document/run_loader.h"
+#include "viz/app/document/opening.h"
 #include "viz/app/document/undo_history.h"
 #include "viz/app/notices.h"
 #include "viz/app/pacer.h"
@@ -78,11 +78,14 @@ class Workbench {
 
   // The document. REQUIRES for the first one: has_cluster().
   Document document() const;
-  // Makes it the open one.
-  void revert(const Document& document);
+  // Makes it the open one. REQUIRES: `runs` is in its state.
+  void revert(const Document& document, lab::Timeline runs);
   // Calls `change`, and makes what that did to the document a step of the undo history. Consecutive changes of one
-  // `setting` are one step.
+  // `setting` are one step. A change after which the document could not be saved is taken back.
   void edit(const std::function<void()>& change, const std::string& setting = {}, bool continues = false);
+  Opening& opening() { return opening_; }
+  const Opening& opening() const { return opening_; }
+  FrameBudget& frame_budget() { return frame_budget_; }
   UndoHistory& history() { return history_; }
   bool can_travel(Direction direction) const;
   std::uint64_t serial() const { return serial_; }  // of Document
@@ -147,6 +150,7 @@ class Workbench {
 
  private:
   void continue_loading();
+  void approach(std::int64_t time_us, bool is_first);
   void continue_seek();
   void follow_controls();
   void follow_with_other();
@@ -162,7 +166,9 @@ class Workbench {
   Navigator* navigator_ = nullptr;
   std::unique_ptr<Activity> activity_;            // never null
   std::vector<std::unique_ptr<Activity>> ended_;  // since the last picture; their functions may still run
-  RunLoader loader_;
+  FrameBudget frame_budget_;
+  RunLoader loader_{frame_budget_, classroom::EventBudget::kMaxEvents};
+  Opening opening_{frame_budget_};
   std::optional<SideBySide> runs_;
   bool is_copy_ = false;  // B is A's own branch
   Notes notes_;

@@ -19,7 +19,8 @@ void Catalog::refresh() {
   });
   std::vector<ScenarioInfo> mine;
   for (const SessionStore::Entry& entry : sessions_.store().entries()) {
-    if (entry.place.number == sessions_.place().number || entry.is_over()) continue;
+    if (entry.place.number == sessions_.place().number || entry.is_over() || !entry.is_for(chrome_.student))
+      continue;
     mine.push_back({ScenarioInfo::Kind::Kept, std::to_string(entry.place.number), entry.title, text::kKept,
                     text::kYours, entry.line});
   }

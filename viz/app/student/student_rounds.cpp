@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/encoding.h"
 #include "base/hash.h"
 #include "base/text.h"
 #include "classroom/catalog/course.h"
@@ -11,12 +12,6 @@
 
 namespace raftarium::viz {
 namespace {
-
-// Stored apart from the exercises, because earlier releases refuse a submission with turns.
-std::string turns_by(const std::string& student) { return "turns of " + student; }
-
-// Among what a student has finished: Show me was pressed in this round, although a point was at stake.
-std::string key_of_forfeit(const std::string& round) { return "forfeit:" + round; }
 
 std::string key_of_story_round(const lab::Answer& round) {
   return classroom::CourseItem{classroom::CourseItem::Kind::Answer, round.id}.key();
@@ -51,39 +46,7 @@ std::string StudentWork::key_of(const AnswerCard& card) const {
   return own != nullptr ? progress_key(*own) + '/' + card.answer->id : "";
 }
 
-bool StudentWork::has_read(const std::string& key) const {
-  return std::find(read_.begin(), read_.end(), key) != read_.end();
-}
-
-const classroom::SubmittedTurn* StudentWork::find_turn(const std::string& key) const {
-  const auto found = std::find_if(turns_.begin(), turns_.end(),
-                                  [&](const classroom::SubmittedTurn& one) { return one.round == key; });
-  return found == turns_.end() ? nullptr : &*found;
-}
-
-classroom::SubmittedTurn StudentWork::turn_of(const AnswerCard& card) {
-  catch_up();
-  const classroom::SubmittedTurn* stored = find_turn(key_of(card));
-  return stored != nullptr ? *stored : classroom::SubmittedTurn{key_of(card)};
-}
-
-void StudentWork::store_turn(classroom::SubmittedTurn turn) {
-  if (turn.round.empty()) return;
-  std::erase_if(turns_, [&](const classroom::SubmittedTurn& one) { return one.round == turn.round; });
-  if (turns_.size() == classroom::kMaxSubmittedTurns) turns_.erase(turns_.begin());
-  turns_.push_back(std::move(turn));
-  store_turns(student());
-  recall_rounds();
-}
-
-void StudentWork::store_turns(const std::string& student) const {
-  if (host_.keep) host_.keep(turns_by(student), classroom::to_json({"stored", {}, std::nullopt, turns_}));
-}
-
-void StudentWork::recall_rounds() {
-  if (const std::string stored = host_.kept ? host_.kept(turns_by(student())) : ""; !stored.empty()) {
-    if (auto read = classroom::read_submission("kept", stored)) turns_ = std::move(read->turns);
-  }
+void StudentWork::show_rounds() {
   std::vector<std::string> tasks;
   for (const classroom::OwnTask& own : imported_.all()) tasks.push_back(own.name);
   if (chrome_.set && chrome_.set->place(classroom::kStoryTask) > 0)
@@ -92,12 +55,11 @@ void StudentWork::recall_rounds() {
   for (const std::string& task : tasks) {
     RoundProgress progress;
     for (const StoredRound& one : rounds_of(task)) {
-      const classroom::SubmittedTurn* turn = find_turn(one.key);
       ++progress.rounds;
-      progress.done += has_read(one.key) ? 1U : 0U;
+      progress.done += record_.has_finished(one.key) ? 1U : 0U;
       progress.turns += one.round.has_turn() ? 1U : 0U;
-      progress.own_attacks += turn != nullptr && turn->is_own_attack() ? 1U : 0U;
-      progress.has_work = progress.has_work || turn != nullptr;
+      progress.own_attacks += record_.has_point(one.key) ? 1U : 0U;
+      progress.has_work = progress.has_work || record_.turn_in(one.key) != nullptr;
     }
     if (progress.rounds == 0) continue;
     chrome_.rounds[task] = progress;
@@ -105,33 +67,51 @@ void StudentWork::recall_rounds() {
   }
 }
 
-const char* StudentWork::stake_in(const AnswerCard& card) const {
+StudentWork::Stake StudentWork::stake_in(const AnswerCard& card) const {
   if (!chrome_.set || !chrome_.set->counts_turns || card.reading == nullptr ||
       chrome_.set->place(card.reading->name) == 0 || !card.answer->run->has_choice)
-    return nullptr;
-  const classroom::SubmittedTurn* turn = find_turn(key_of(card));
-  return turn != nullptr && turn->is_own_attack() ? "You have this turn's point."
-         : has_read(key_of_forfeit(key_of(card)))
-             ? "After Show me, this turn earns no point."
-             : "A win earns a point, with hints too, but not after Show me.";
+    return Stake::None;
+  const std::string key = key_of(card);
+  const std::vector<StoredRound>& assigned = rounds_of(card.reading->name);
+  if (std::none_of(assigned.begin(), assigned.end(),
+                   [&](const StoredRound& one) { return one.key == key; }))
+    return Stake::None;  // an extra round
+  return record_.has_point(key) ? Stake::Won : record_.has_forfeited(key) ? Stake::Forfeited : Stake::Open;
+}
+
+std::string StudentWork::stake_in_words(const AnswerCard& card) const {
+  constexpr std::size_t kMaxShownId = 40;
+  const std::string id(base::beginning(student_, kMaxShownId));
+  const std::string whose = id.empty() ? "" : "You play as " + id + ". ";
+  switch (stake_in(card)) {
+    case Stake::None:
+      break;
+    case Stake::Open:
+      return whose + "A win earns a point, with hints too, but not after Show me.";
+    case Stake::Won:
+      return whose + "You have this turn's point.";
+    case Stake::Forfeited:
+      return whose + "After Show me, this turn earns no point.";
+  }
+  return {};
+}
+
+void StudentWork::note_show_me(const AnswerCard& card) {
+  if (stake_in(card) == Stake::Open) record(event::Forfeited{key_of(card)});
 }
 
 void StudentWork::note_attack(const AnswerCard& card, const lab::Moves& winning, bool was_shown) {
-  if (!card.answer->run->has_choice) return;
-  classroom::SubmittedTurn turn = turn_of(card);
-  if (was_shown && turn.is_own_attack()) return;
-  if (was_shown && stake_in(card) != nullptr) note_followed(key_of_forfeit(turn.round));
-  turn.moves = winning;
-  turn.was_shown = was_shown || has_read(key_of_forfeit(turn.round));
-  store_turn(std::move(turn));
+  if (const std::string key = key_of(card); card.answer->run->has_choice && !key.empty())
+    record(event::WonTurn{key, winning, was_shown});
 }
 
-void StudentWork::note_repair(const AnswerCard& card, const std::string& option) {
-  classroom::SubmittedTurn turn = turn_of(card);
+std::string StudentWork::note_repair(const AnswerCard& card, const std::string& option) {
+  const std::string key = key_of(card);
   // A reader who returns to a round knows its answer.
-  if (!card.answer->run->puzzle || !turn.first_repair.empty() || has_read(turn.round)) return;
-  turn.first_repair = option;
-  store_turn(std::move(turn));
+  if (card.answer->run->puzzle && !key.empty() && !record_.has_finished(key))
+    record(event::ChoseRepair{key, option});
+  const classroom::SubmittedTurn* turn = record_.turn_in(key);
+  return turn != nullptr ? turn->first_repair : "";
 }
 
 void StudentWork::note_solved(const AnswerCard& card) {
@@ -143,7 +123,7 @@ std::string StudentWork::answer_to_continue(const std::string& task) {
   catch_up();
   const classroom::AssignedRound* last = nullptr;
   for (const StoredRound& one : rounds_of(task)) {
-    if (!has_read(one.key)) break;
+    if (!record_.has_finished(one.key)) break;
     last = &one.round;
   }
   if (last == nullptr) return {};

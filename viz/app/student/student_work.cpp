@@ -12,27 +12,6 @@ namespace {
 constexpr const char* kStudent = "student";
 constexpr const char* kForNobody = "visit for nobody";
 constexpr const char* kFollowsPath = "visit path";
-constexpr const char* kLessons = "lessons";  // finished without an ID; up to release 8, by anyone
-std::string read_by(const std::string& student) {
-  return student.empty() ? kLessons : "read by " + student;
-}
-std::string work_of(const std::string& student) { return "work of " + student; }
-std::string done_by(const std::string& student) { return "done by " + student; }
-
-// Names are separated by spaces.
-std::vector<std::string> names_in(const std::string& text) {
-  std::vector<std::string> words;
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = std::min(text.find(' ', at), text.size());
-    words.push_back(text.substr(at, end - at));
-    at = end + 1;
-  }
-  return words;
-}
-
-bool has_name(const std::vector<std::string>& names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
 
 bool is_built_in_lesson(const std::string& name) {
   const auto files = embedded::lessons::files();
@@ -42,109 +21,85 @@ bool is_built_in_lesson(const std::string& name) {
 
 }  // namespace
 
-void StudentWork::keep_names(const std::string& place, const std::vector<std::string>& names) const {
-  std::string text;
-  for (const std::string& name : names) text += (text.empty() ? "" : " ") + name;
-  if (host_.keep) host_.keep(place, text);
-}
-
-std::string StudentWork::listed_as(const std::string& exercise) const {
-  return imported_.find(exercise) != nullptr ? exercise : classroom::present_name(exercise);
-}
-
-void StudentWork::note_tried() {
-  chrome_.tried.clear();
-  for (const classroom::SubmittedWork& one : work_.exercises)
-    chrome_.tried.push_back(listed_as(one.exercise));
-}
-
 void StudentWork::load() {
-  if (host_.kept) work_.student = host_.kept(kStudent);
-  catch_up();
+  if (host_.kept) {
+    student_ = host_.kept(kStudent);
+    chrome_.follows_path = host_.kept(kFollowsPath) == "1";
+  }
+  take_over("");
 }
 
 void StudentWork::catch_up() {
-  chrome_.student = work_.student;
-  recall_reading();
-  if (!host_.kept) return;
-  for_nobody_ = for_nobody_ || !host_.kept(kForNobody).empty();
-  if (const std::string follows = host_.kept(kFollowsPath); !follows.empty())
-    chrome_.follows_path = follows == "1";
-  const std::string work = host_.kept(work_of(work_.student));
-  if (work.empty()) return;
-  auto read = classroom::read_submission("kept", work);
-  if (read.ok()) work_.exercises = std::move(read->exercises);
-  chrome_.done = names_in(host_.kept(done_by(work_.student)));
-  for (std::string& name : chrome_.done) name = listed_as(name);
-  note_tried();
-  // If a teacher has changed an exercise since, the student has to solve it again.
-  for (const classroom::SubmittedWork& one : work_.exercises) {
-    const classroom::OwnTask* own = imported_.find(one.exercise);
-    if (own != nullptr && !own->is_lesson &&
-        find_exercise(imported_, one.exercise)->revision != one.revision)
-      std::erase(chrome_.done, one.exercise);
-  }
-  note_late();
-}
-
-void StudentWork::recall_reading() {
-  const auto stored = [&](const std::string& place) { return host_.kept ? host_.kept(place) : ""; };
-  // What was read without an ID goes to the device's present student, and so not to the next one.
-  const bool adopts = !student().empty() && stored(kStudent) == student() && !stored(kLessons).empty();
-  std::vector<std::string> all = names_in(stored(read_by(student())));
-  const std::vector<std::string> before = all;
-  if (adopts) {
-    for (std::string& key : names_in(stored(kLessons))) read_.push_back(std::move(key));
-  }
-  for (const std::string& key : read_) {
-    if (!has_name(all, key)) all.push_back(key);
-  }
-  chrome_.followed = all;
+  for_nobody_ = for_nobody_ || (host_.kept && !host_.kept(kForNobody).empty());
+  record_ = store_.load(student_);
+  // Release 8 stored only the name of a teacher's task. It stands for the first such file that is opened.
   for (const classroom::OwnTask& own : imported_.all()) {
-    const std::string key = progress_key(own);
-    // Release 8 stored only the name. It stands for the first such file that is opened.
-    if (!is_built_in_lesson(own.name) && std::erase(all, own.name) > 0 && !has_name(all, key))
-      all.push_back(key);
-    std::erase(chrome_.followed, own.name);
-    if (has_name(all, key)) chrome_.followed.push_back(own.name);
+    if (is_built_in_lesson(own.name) || std::erase(record_.finished, own.name) == 0) continue;
+    apply(event::Finished{progress_key(own)}, imported_, record_);
+    store_.save(student_, record_);
   }
-  read_ = std::move(all);
-  if (read_ != before) keep_names(read_by(student()), read_);
-  if (adopts && names_in(stored(read_by(student()))) == read_) keep_names(kLessons, {});
-  recall_rounds();
+  show_record();
 }
 
-void StudentWork::set_student(const std::string& id) {
-  catch_up();
-  std::vector<std::pair<classroom::SubmittedWork, bool>> brought;
-  if (work_.student.empty() && !classroom::normal_id(id).empty()) {
-    std::erase_if(work_.exercises, [&](const classroom::SubmittedWork& one) {
-      const auto exercise = exercise_of(one);
-      if (!exercise || !classroom::is_same_for_all(*exercise)) return false;
-      brought.emplace_back(one, std::erase(chrome_.done, listed_as(one.exercise)) > 0);
-      return true;
-    });
-    if (!brought.empty()) keep_work();  // the next student at this computer must not get it too
+void StudentWork::record(const StudentEvent& event) {
+  record_ = store_.load(student_);
+  apply(event, imported_, record_);
+  store_.save(student_, record_);
+  show_record();
+}
+
+void StudentWork::show_record() {
+  chrome_.student = student_;
+  chrome_.followed = record_.finished;
+  for (const classroom::OwnTask& own : imported_.all()) {
+    std::erase(chrome_.followed, own.name);
+    if (record_.has_finished(progress_key(own))) chrome_.followed.push_back(own.name);
   }
-  // Turns are the same for all students, so they go along too.
-  std::vector<classroom::SubmittedTurn> turns = std::exchange(turns_, {});
-  if (!work_.student.empty()) turns.clear();
-  if (!turns.empty()) store_turns("");
-  practice_.clear();
-  if (!work_.student.empty()) read_.clear();
-  work_.student = classroom::normal_id(id);
-  if (host_.keep) host_.keep(kStudent, work_.student);
-  work_.exercises.clear();
   chrome_.done.clear();
   chrome_.tried.clear();
   chrome_.late.clear();
-  catch_up();
-  for (auto& [work, solved] : brought) add(std::move(work), solved);
-  for (classroom::SubmittedTurn& turn : turns) {
-    const classroom::SubmittedTurn* stored = find_turn(turn.round);
-    if (stored == nullptr || stored->moves.empty()) store_turn(std::move(turn));
+  for (const std::string& name : record_.solved) chrome_.done.push_back(listed_name(imported_, name));
+  for (const classroom::SubmittedWork& one : record_.exercises) {
+    const std::string& name = chrome_.tried.emplace_back(listed_name(imported_, one.exercise));
+    const bool counts_first = chrome_.set && chrome_.set->counts_first && chrome_.set->place(name) > 0;
+    const classroom::OwnTask* own = imported_.find(name);
+    const bool is_own = own != nullptr && !own->is_lesson;
+    const auto exercise = counts_first || is_own ? exercise_of(one) : std::nullopt;
+    if (is_own && !exercise) std::erase(chrome_.done, name);  // the teacher has changed it since
+    if (counts_first && exercise && exercise->has_fixed_question() &&
+        classroom::fails_at_first(classroom::exercise_for(*exercise, student_), one))
+      chrome_.late.push_back(name);
   }
+  show_rounds();
 }
+
+// The work leaves the other record, so that the next student at this computer does not get it too.
+void StudentWork::take_over(const std::string& from) {
+  if (student_.empty() || from == student_) return catch_up();
+  StudentRecord left = store_.load(from);
+  StudentRecord taken{{}, left.solved, std::exchange(left.finished, {}), std::exchange(left.turns, {})};
+  std::erase_if(left.exercises, [&](const classroom::SubmittedWork& one) {
+    const auto exercise = exercise_of(one);
+    if (!exercise || !classroom::is_same_for_all(*exercise)) return false;
+    taken.exercises.push_back(one);
+    std::erase(left.solved, listed_name(imported_, one.exercise));
+    return true;
+  });
+  if (taken.is_empty()) return catch_up();
+  record(event::TookOver{std::move(taken)});
+  store_.save(from, left);
+}
+
+void StudentWork::set_student(const std::string& id) {
+  const std::string before = std::exchange(student_, classroom::normal_id(id));
+  const bool is_replaced = !student_.empty() && student_ != before && !record_.is_empty();
+  chrome_.replaced_student = is_replaced ? before : "";
+  if (host_.keep) host_.keep(kStudent, student_);
+  practice_.clear();
+  take_over("");
+}
+
+void StudentWork::take_over_from_replaced() { take_over(std::exchange(chrome_.replaced_student, {})); }
 
 std::optional<classroom::Exercise> StudentWork::exercise_of(const classroom::SubmittedWork& work) const {
   auto exercise = find_exercise(imported_, work.exercise);
@@ -160,73 +115,30 @@ classroom::Work StudentWork::next_attempt(const classroom::Exercise& exercise) {
   return classroom::next_attempt(exercise, student(), stored->work);
 }
 
-void StudentWork::note_late() {
-  chrome_.late.clear();
-  if (!chrome_.set || !chrome_.set->counts_first) return;
-  for (const classroom::SubmittedWork& one : to_submission().exercises) {
-    const auto exercise = exercise_of(one);
-    if (exercise && exercise->has_fixed_question() &&
-        classroom::fails_at_first(classroom::exercise_for(*exercise, student()), one))
-      chrome_.late.push_back(listed_as(one.exercise));
-  }
-}
-
 void StudentWork::stay_anonymous() {
-  if (work_.student.empty() && !std::exchange(for_nobody_, true) && host_.keep)
-    host_.keep(kForNobody, "yes");
+  if (student_.empty() && !std::exchange(for_nobody_, true) && host_.keep) host_.keep(kForNobody, "yes");
 }
 
 const classroom::SubmittedWork* StudentWork::find(const std::string& exercise) const {
-  const auto& all = work_.exercises;
+  const auto& all = record_.exercises;
   const auto found = std::find_if(all.begin(), all.end(), [&](const classroom::SubmittedWork& one) {
-    return listed_as(one.exercise) == listed_as(exercise);
+    return listed_name(imported_, one.exercise) == listed_name(imported_, exercise);
   });
   return found == all.end() ? nullptr : &*found;
 }
 
 void StudentWork::add(classroom::SubmittedWork fresh, bool solved) {
   catch_up();
-  auto& done = chrome_.done;
-  const std::string name = listed_as(fresh.exercise);
-  const bool was_solved = std::find(done.begin(), done.end(), name) != done.end();
-  if (solved && !was_solved) done.push_back(name);
-  if (was_solved) practice_[name] = fresh.work;
-  auto& all = work_.exercises;
-  const auto known = std::find_if(all.begin(), all.end(), [&](const classroom::SubmittedWork& one) {
-    return listed_as(one.exercise) == name;
-  });
-  if (known == all.end()) {
-    all.push_back(std::move(fresh));
-  } else {
-    fresh.attempts = known->attempts += fresh.attempts;
-    fresh.seconds = known->seconds += fresh.seconds;
-    if (known->revision == fresh.revision && !known->first_answer.empty())
-      fresh.first_answer = known->first_answer;
-    if (known->revision == fresh.revision && !known->first_reason.empty())
-      fresh.first_reason = known->first_reason;
-    // A solved exercise stays solved if a later attempt fails.
-    if (solved || !was_solved) *known = std::move(fresh);
-  }
-  note_tried();
-  note_late();
-  keep_work();
-}
-
-void StudentWork::keep_work() const {
-  if (!host_.keep) return;
-  classroom::Submission kept = work_;
-  if (kept.student.empty()) kept.student = "nobody";  // read_submission() requires a name
-  host_.keep(work_of(work_.student), classroom::to_json(kept));
-  keep_names(done_by(work_.student), chrome_.done);
+  const std::string name = listed_name(imported_, fresh.exercise);
+  if (std::count(chrome_.done.begin(), chrome_.done.end(), name) > 0) practice_[name] = fresh.work;
+  record(event::Attempted{std::move(fresh), solved});
 }
 
 void StudentWork::note_followed(const std::string& lesson) {
-  catch_up();
   // A task with rounds is done when they are, and not at its last page.
-  if (chrome_.is_done(lesson) || chrome_.rounds.count(lesson) > 0) return;
+  if (is_following_link_ || chrome_.is_done(lesson) || chrome_.rounds.count(lesson) > 0) return;
   const classroom::OwnTask* own = imported_.find(lesson);
-  read_.push_back(own != nullptr ? progress_key(*own) : lesson);
-  recall_reading();
+  record(event::Finished{own != nullptr ? progress_key(*own) : lesson});
 }
 
 void StudentWork::set_follows_path(bool follows) {
@@ -235,26 +147,23 @@ void StudentWork::set_follows_path(bool follows) {
 }
 
 classroom::Submission StudentWork::to_submission() const {
-  classroom::Submission work = work_;
-  if (chrome_.set) {
-    std::erase_if(work.exercises, [&](const classroom::SubmittedWork& one) {
-      return chrome_.set->place(listed_as(one.exercise)) == 0;
-    });
-    work.assignment = chrome_.set;
-    work.assignment->id.clear();
-    std::erase_if(work.assignment->names, [&](const std::string& name) {
-      const classroom::OwnTask* own = imported_.find(name);
-      const auto progress = chrome_.rounds.find(name);
-      if (progress != chrome_.rounds.end())
-        return progress->second.turns == 0 || !chrome_.set->counts_turns;
-      return own != nullptr ? own->is_lesson : classroom::find_exercise(name) == nullptr;
-    });
-    if (work.assignment->names.empty()) return work;  // nothing is graded
-    for (const std::string& task : chrome_.set->names) {
-      for (const StoredRound& one : rounds_of(task)) {
-        if (const classroom::SubmittedTurn* turn = find_turn(one.key))
-          work.turns.emplace_back(*turn).round = one.round.name;
-      }
+  classroom::Submission work{student_, record_.exercises, chrome_.set};
+  if (!chrome_.set) return work;
+  std::erase_if(work.exercises, [&](const classroom::SubmittedWork& one) {
+    return chrome_.set->place(listed_name(imported_, one.exercise)) == 0;
+  });
+  work.assignment->id.clear();
+  std::erase_if(work.assignment->names, [&](const std::string& name) {
+    const classroom::OwnTask* own = imported_.find(name);
+    const auto progress = chrome_.rounds.find(name);
+    if (progress != chrome_.rounds.end()) return progress->second.turns == 0 || !chrome_.set->counts_turns;
+    return own != nullptr ? own->is_lesson : classroom::find_exercise(name) == nullptr;
+  });
+  if (work.assignment->names.empty()) return work;  // nothing is graded
+  for (const std::string& task : chrome_.set->names) {
+    for (const StoredRound& one : rounds_of(task)) {
+      if (const classroom::SubmittedTurn* turn = record_.turn_in(one.key))
+        work.turns.emplace_back(*turn).round = one.round.name;
     }
   }
   return work;

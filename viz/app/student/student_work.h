@@ -1,17 +1,16 @@
 #pragma once
-// StudentWork: who does exercises on this device, and what they have solved and finished. The host stores it, and other
-// windows or tabs may add to it meanwhile.
+// StudentWork: who works on this device, and their record (student_record.h). It turns what they do into the record's
+// events, and derives from the record all that the screen shows of it.
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "classroom/submissions/assigned_rounds.h"
-#include "classroom/submissions/submission.h"
 #include "viz/actions/chrome.h"
-#include "viz/app/host.h"
-#include "viz/app/student/imported_tasks.h"
+#include "viz/app/student/record_store.h"
 
 namespace raftarium::viz {
 
@@ -19,41 +18,42 @@ struct AnswerCard;
 
 class StudentWork {
  public:
-  // `chrome` shows the student's id and the finished tasks; the functions below keep it up to date.
   // REQUIRES: all three outlive this.
   StudentWork(const Host& host, const ImportedTasks& imported, Chrome& chrome)
-      : host_(host), imported_(imported), chrome_(chrome) {}
+      : host_(host), imported_(imported), chrome_(chrome), store_(host, imported) {}
 
   // Reads what is stored. Call it once, before all others.
   void load();
-  // Reads again what other windows may have added.
+  // Reads again what other windows may have added. Call it too when the assignment or the imported tasks change.
   void catch_up();
+  // While a link opens, nothing counts as finished, whatever step it leads to.
+  void set_following_link(bool follows) { is_following_link_ = follows; }
 
-  const std::string& student() const { return work_.student; }  // empty until the user has entered an id
+  const std::string& student() const { return student_; }  // empty until the user has entered an id
   // Work that was done without an id goes along, if it is the same for all students.
   void set_student(const std::string& id);
+  // The same for the work under Chrome::replaced_student, which was mistyped.
+  void take_over_from_replaced();
   // Whether the user has entered an id, or does not want to on this visit.
-  bool has_chosen_student() const { return for_nobody_ || !work_.student.empty(); }
+  bool has_chosen_student() const { return for_nobody_ || !student_.empty(); }
   void stay_anonymous();
 
   // Returns null if there is none. The pointer is valid until the next change.
   const classroom::SubmittedWork* find(const std::string& exercise) const;
   // Where the student goes on in an exercise that has rounds: see classroom::next_attempt().
   classroom::Work next_attempt(const classroom::Exercise& exercise);
-  // Brings Chrome::late up to date, after another assignment was opened.
-  void note_late();
-  // Counts an attempt, and keeps the better one of it and the one before.
   void add(classroom::SubmittedWork fresh, bool solved);
   void note_followed(const std::string& lesson);  // the user has reached its end
   void set_follows_path(bool follows);            // until the tab or the window is closed
 
-  // The student's work in the round of `card`: as stored, or a new one.
-  classroom::SubmittedTurn turn_of(const AnswerCard& card);
-  // A sentence about the point for this round's turn, or null if no assignment gives one.
-  const char* stake_in(const AnswerCard& card) const;
-  // A Show me costs the point only if stake_in() has warned of that, and the student has not won before.
+  // The point for the turn in the round of `card`.
+  enum class Stake : std::uint8_t { None, Open, Won, Forfeited };
+  Stake stake_in(const AnswerCard& card) const;
+  std::string stake_in_words(const AnswerCard& card) const;  // empty for Stake::None
+  void note_show_me(const AnswerCard& card);
   void note_attack(const AnswerCard& card, const lab::Moves& winning, bool was_shown);
-  void note_repair(const AnswerCard& card, const std::string& option);  // only the first one is stored
+  // Returns the option that was chosen first in this round, or an empty text if that is not known.
+  std::string note_repair(const AnswerCard& card, const std::string& option);
   void note_solved(const AnswerCard& card);
   // The id of the answer after those rounds of the task that are done without a gap. Empty: begin at the start.
   std::string answer_to_continue(const std::string& task);
@@ -62,42 +62,34 @@ class StudentWork {
   classroom::Submission to_submission() const;
 
  private:
-  // The name under which the gallery lists the exercise of a submission. A built-in one may have been renamed since.
-  std::string listed_as(const std::string& exercise) const;
-  void note_tried();
-  // Merges read_ with what is stored, and brings Chrome::followed up to date.
-  void recall_reading();
-  void keep_work() const;
+  void record(const StudentEvent& event);
+  void take_over(const std::string& from);
+  // Returns nullopt unless the work is of today's exercise.
+  std::optional<classroom::Exercise> exercise_of(const classroom::SubmittedWork& work) const;
+  // Only these write the student's part of Chrome.
+  void show_record();
+  void show_rounds();
 
   // In student_rounds.cpp.
   struct StoredRound {
     classroom::AssignedRound round;
-    std::string key;  // in read_ and in turns_
+    std::string key;  // in the record
   };
   static std::string progress_key(const classroom::OwnTask& task);
   const std::vector<StoredRound>& rounds_of(const std::string& task) const;
   std::string key_of(const AnswerCard& card) const;  // empty if its chapter is no longer imported
-  bool has_read(const std::string& key) const;
-  const classroom::SubmittedTurn* find_turn(const std::string& key) const;
-  void store_turn(classroom::SubmittedTurn turn);
-  void store_turns(const std::string& student) const;
-  // Reads turns_, and brings Chrome::rounds and the ticks of those tasks up to date.
-  void recall_rounds();
-  // Returns nullopt unless the work is of today's exercise.
-  std::optional<classroom::Exercise> exercise_of(const classroom::SubmittedWork& work) const;
-  void keep_names(const std::string& place, const std::vector<std::string>& names) const;
 
   const Host& host_;
   const ImportedTasks& imported_;
   Chrome& chrome_;
-  classroom::Submission work_;
-  std::map<std::string, classroom::Work>
-      practice_;                   // the last round of each solved exercise, which is not stored
-  std::vector<std::string> read_;  // the student's finished lessons and answers, as they are stored
-  std::vector<classroom::SubmittedTurn> turns_;  // of all tasks, the oldest first
-  mutable std::map<std::string, std::vector<StoredRound>>
-      rounds_;  // cache for rounds_of(), by progress_key()
+  RecordStore store_;
+  std::string student_;
+  StudentRecord record_;
+  // The last round of each solved exercise, which is not stored.
+  std::map<std::string, classroom::Work> practice_;
+  mutable std::map<std::string, std::vector<StoredRound>> rounds_;  // rounds_of(), by progress_key()
   bool for_nobody_ = false;
+  bool is_following_link_ = false;
 };
 
 }  // namespace raftarium::viz

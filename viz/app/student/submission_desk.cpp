@@ -33,10 +33,18 @@ bool SubmissionDesk::asks_for_id_first(const std::string& exercise, bool anonymo
 }
 
 void SubmissionDesk::set_student(const std::string& id) {
+  const bool is_another = !work_.student().empty() && work_.student() != classroom::normal_id(id);
+  if (is_another) sessions_.keep();
   work_.set_student(id);
-  bench_.activity().student_changed();
+  bench_.activity().student_changed(is_another);
+  if (is_another && bench_.is_led()) sessions_.set_place({});
   bench_.selection().submission.student = work_.student();
   if (bench_.chrome().card) bench_.show(bench_.chrome().card);  // it names the student
+}
+
+void SubmissionDesk::correct_student() {
+  work_.take_over_from_replaced();
+  bench_.activity().student_changed(false);
 }
 
 void SubmissionDesk::switch_student() {

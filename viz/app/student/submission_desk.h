@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "viz/app/document/workbench.h"
+#include "viz/app/document/session_manager.h"
 #include "viz/app/host.h"
 #include "viz/app/student/student_work.h"
 
@@ -11,9 +11,9 @@ namespace raftarium::viz {
 
 class SubmissionDesk {
  public:
-  // REQUIRES: all three outlive this.
-  SubmissionDesk(const Host& host, Workbench& bench, StudentWork& work)
-      : host_(host), bench_(bench), work_(work) {}
+  // REQUIRES: all of them outlive this.
+  SubmissionDesk(const Host& host, Workbench& bench, SessionManager& sessions, StudentWork& work)
+      : host_(host), bench_(bench), sessions_(sessions), work_(work) {}
 
   // Opens the form. `exercise` is opened once the id has been entered; it may be empty.
   void ask_for_id(const std::string& exercise);
@@ -21,6 +21,7 @@ class SubmissionDesk {
   // reason. `anonymous`: the user has declined to enter one.
   bool asks_for_id_first(const std::string& exercise, bool anonymous);
   void set_student(const std::string& id);
+  void correct_student();
   void switch_student();
 
   void hand_in(bool as_link);
@@ -30,6 +31,7 @@ class SubmissionDesk {
  private:
   const Host& host_;
   Workbench& bench_;
+  SessionManager& sessions_;
   StudentWork& work_;
 };
 

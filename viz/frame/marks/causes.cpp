@@ -105,7 +105,7 @@ void describe_drop(const ReplayedStep& step, const sim::Command& drop, DecisionM
 
 // The story has the words for actions and for what happens outside the core.
 void describe_as_told(const ReplayedStep& step, DecisionMark& mark) {
-  const std::span<const lab::StoryLine> story = step.timeline.story(SIZE_MAX);
+  const lab::Records<lab::StoryLine> story = step.timeline.story(SIZE_MAX);
   const auto line = std::partition_point(story.begin(), story.end(), [&](const lab::StoryLine& one) {
     return one.event < mark.event || (one.event == mark.event && one.time_us < mark.time_us);
   });

@@ -53,7 +53,7 @@ ChosenStep choose_step(lab::Run run, const lab::Journal& journal, std::uint64_t 
 }
 
 void add_story_line(const ReplayedStep& step, DecisionMark& mark) {
-  const std::span<const lab::StoryLine> story = step.timeline.story(SIZE_MAX);
+  const lab::Records<lab::StoryLine> story = step.timeline.story(SIZE_MAX);
   auto line = std::partition_point(story.begin(), story.end(),
                                    [&](const lab::StoryLine& one) { return one.event < mark.event; });
   Focus::Kind gravest = Focus::Kind::None;
@@ -68,20 +68,16 @@ void add_story_line(const ReplayedStep& step, DecisionMark& mark) {
   }
 }
 
-std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::Run run, std::uint64_t number) {
-  if (number == 0) return nullptr;
-  while (run.world().steps() + 1 < number) run.step(timeline.journal());
-  const sim::World before = run.world();
-  const sim::World& after = run.world();
-  lab::DecisionLog log;
-  log.observe_step(run, after, [&] { run.step(timeline.journal()); });
-
+std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::LastStep played) {
+  const sim::World& before = played.before;
+  const sim::World& after = played.after;
   DecisionMark mark;
   mark.event = after.moments();
   mark.time_us = after.now_us();
-  mark.server = log.decisions.empty() ? after.events().front().node : log.decisions.front().decision.node;
+  mark.server =
+      played.decisions.empty() ? after.events().front().node : played.decisions.front().decision.node;
   ReplayedStep step{timeline, before, after};
-  for (lab::TimedDecision& one : log.decisions) {
+  for (lab::TimedDecision& one : played.decisions) {
     if (one.decision.node == mark.server && !one.decision.ruling)
       step.decisions.push_back(std::move(one.decision));
   }
@@ -105,6 +101,15 @@ std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::Run 
   add_evidence(step, mark);
   if (mark.mistake.empty()) add_story_line(step, mark);
   return std::make_shared<DecisionMark>(std::move(mark));
+}
+
+std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::Run run, std::uint64_t number) {
+  if (number == 0) return nullptr;
+  while (run.world().steps() + 1 < number) run.step(timeline.journal());
+  const sim::World before = run.world();
+  lab::DecisionLog log;
+  log.observe_step(run, run.world(), [&] { run.step(timeline.journal()); });
+  return mark_step(timeline, {before, run.world(), std::move(log.decisions)});
 }
 
 // The most telling step of `server` in an instant that has been played.
@@ -156,8 +161,7 @@ std::optional<raft::Entry> entry_in(const sim::World& world, raft::NodeId server
 std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline) {
   const std::uint64_t last = timeline.event_count();
   if (last == 0) return nullptr;
-  if (timeline.is_at_event())
-    return mark_step(timeline, timeline.run_at(last - 1), timeline.world().steps());
+  if (timeline.is_at_event()) return mark_step(timeline, timeline.last_step());
   const lab::Run start = timeline.run_at(last - std::min(last, kEventsLookedBack));
   const ChosenStep chosen =
       choose_step(start, timeline.journal(), last, [](const sim::World&) { return true; });
@@ -165,7 +169,7 @@ std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline)
   if (mark == nullptr) return nullptr;
   mark->is_stepped_to = false;
   // A stall is told between two steps, and is newer than the step before it.
-  const std::span<const lab::StoryLine> told = timeline.story(1);
+  const lab::Records<lab::StoryLine> told = timeline.story(1);
   mark->is_routine = chosen.weight == 0 || (!told.empty() && told.back().topic == lab::Topic::Stall &&
                                             told.back().time_us > mark->time_us);
   mark->is_current = mark->event == last || mark->time_us == timeline.now_us();

@@ -74,7 +74,7 @@ bool FlashGuard::pass(double clock_s, Frame& frame) {
 }
 
 void FocusTimer::read_story(const lab::Timeline& timeline) {
-  const std::span<const lab::StoryLine> story = timeline.story(kLinesLookedBack);
+  const lab::Records<lab::StoryLine> story = timeline.story(kLinesLookedBack);
   const auto first = std::partition_point(story.begin(), story.end(), [&](const lab::StoryLine& line) {
     return line.event <= event_ && line.time_us <= time_us_;  // a wait is told between two events
   });

@@ -16,7 +16,7 @@ constexpr float kViewsWidth = 352;
 constexpr float kPickerPadding = 36;  // px beside the title, with the chevron
 constexpr float kTransportWidth = 264;
 
-Words place_in_course(const AnswerCard& card, bool follows_path, bool is_brief) {
+Words place_in_course(const AnswerCard& card, const Chrome& chrome, bool is_brief) {
   const auto among = [](const auto& all, const auto& one) {
     return digits(static_cast<std::size_t>(&one - all.data()) + 1) + " of " + digits(all.size());
   };
@@ -32,12 +32,12 @@ Words place_in_course(const AnswerCard& card, bool follows_path, bool is_brief) 
                            : Words(card.reading->title) + "  ·  " + place;
   }
   if (card.chapter == &classroom::invent_raft() ||
-      (follows_path &&
+      (chrome.follows_path &&
        classroom::is_on_first_path({classroom::CourseItem::Kind::Answer, card.answer->id}))) {
     const std::string round = classroom::place_of_round(*card.chapter, *card.answer);
     const std::string& story = classroom::invent_raft().title;
     if (is_brief) return Words(round.empty() ? story : round);
-    return Words(story) + "  ·  " + (round.empty() ? "" : round + ": ") + card.answer->question;
+    return Words(story) + "  ·  " + (round.empty() ? "" : round + ": ") + card.heading(chrome.followed);
   }
   if (classroom::is_in_handbook(*card.chapter))
     return is_brief ? Words("Handbook") : Words("Handbook  ·  ") + card.chapter->title;
@@ -176,7 +176,7 @@ struct TopBar {
     const Pen pen = ui.regular(type::kBody, theme.muted);
     if (!ui.narrow()) draw_text(ui.list(), pen, row.cut_left(6).center(), "›", Align::Center);
     if (card == nullptr || (chrome.set && card->reading != nullptr)) return draw_task_name();
-    const Words place = place_in_course(*card, chrome.follows_path, ui.narrow());
+    const Words place = place_in_course(*card, chrome, ui.narrow());
     ui.region("answer.place", row);
     draw_text(ui.list(), pen, {row.x + 8, row.center().y}, fitted(pen, place, row.w - 10));
   }

@@ -67,7 +67,7 @@ struct AnswerPanel {
   const Theme& theme = ui.theme();
 
   void question(const Pen& pen) const {
-    column.paragraph(pen, answer.question, "answer.question");
+    column.paragraph(pen, card.heading(room.chrome.followed), "answer.question");
     if (ui.reads()) ui.listed().role = Listed::Role::Heading;
   }
 
@@ -285,8 +285,7 @@ void draw_answer(const DockRoom& room) {
     panel.control();
     panel.steps();
   }
-  if (panel.card.is_built_in() && &answer == classroom::ending_of(*panel.card.chapter))
-    lay_out_record(*panel.card.chapter, room.chrome, column);
+  if (panel.card.is_ending()) lay_out_record(panel.card, room.chrome, column);
   panel.text(prose);
   panel.neighbours();
 }

@@ -26,7 +26,7 @@ void lay_out_moves(const DockRoom& room, Column& column);
 void draw_puzzle_buttons(const DockRoom& room, Rect& row);
 void lay_out_other_buttons(const DockRoom& room, Column& column);  // for which a phone's bar has no room
 // What the reader has achieved in the chapter's turns.
-void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& column);
+void lay_out_record(const AnswerCard& card, const Chrome& chrome, Column& column);
 
 // sheet.cpp. "Your protocol", beside a round.
 void draw_protocol(const DockRoom& room);

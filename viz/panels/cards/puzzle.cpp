@@ -44,7 +44,7 @@ std::vector<PuzzleButton> buttons_of(const DockRoom& room) {
   const bool has_moves = !puzzle.made.empty();
   const bool has_help = !puzzle.is_open || (puzzle.is_rule_off && !puzzle.has_won);
   std::vector<PuzzleButton> all{
-      {"card.back", "Undo", CardButton::Back, true, puzzle.has_failed, has_moves}};
+      {"card.back", "Undo", CardButton::Back, true, puzzle.has_failed, has_moves || puzzle.can_undo}};
   if (puzzle.is_open || !room.ui.narrow())
     all.push_back({"card.start_over", "Start over", CardButton::StartOver, true, false, has_moves});
   if (puzzle.is_open) {
@@ -163,7 +163,14 @@ void lay_out_other_buttons(const DockRoom& room, Column& column) {
   if (flow.x > 0) flow.end_line();
 }
 
-void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& column) {
+void lay_out_record(const AnswerCard& card, const Chrome& chrome, Column& column) {
+  const lab::Chapter& chapter = *card.chapter;
+  const bool is_own = card.friends_result.empty();
+  const std::vector<std::string> keys =
+      is_own ? chrome.followed : classroom::keys_in_result(card.friends_result);
+  const auto has = [&](const std::string& key) {
+    return std::find(keys.begin(), keys.end(), key) != keys.end();
+  };
   Ui& ui = column.ui;
   const Theme& theme = ui.theme();
   using Marks =
@@ -176,11 +183,11 @@ void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& c
     if (!answer.run || !answer.run->puzzle) continue;
     for (const lab::BoardSwitch& one : answer.run->puzzle->switches)
       rules.emplace_back(std::find(ids.begin(), ids.end(), one.round) - ids.begin() + 1,
-                         chrome.is_done(classroom::key_of_broken_rule(one)));
+                         has(classroom::key_of_broken_rule(one)));
     if (!answer.run->has_choice) continue;
     ids.push_back(answer.id);
-    attacks.emplace_back(ids.size(), chrome.is_done(classroom::key_of_own_attack(answer)));
-    repairs.emplace_back(ids.size(), chrome.is_done(classroom::key_of_first_try(answer)));
+    attacks.emplace_back(ids.size(), has(classroom::key_of_own_attack(answer)));
+    repairs.emplace_back(ids.size(), has(classroom::key_of_first_try(answer)));
   }
   const auto add_row = [&](const char* what, const Marks& marks, const char* region) {
     const auto count = static_cast<std::size_t>(
@@ -204,9 +211,13 @@ void lay_out_record(const lab::Chapter& chapter, const Chrome& chrome, Column& c
     });
     column.gap(4);
   };
-  add_row("Rounds that you broke yourself", attacks, "record.attacks");
-  add_row("Repairs that were right at the first try", repairs, "record.repairs");
-  add_row("Missing rules that you exploited", rules, "record.rules");
+  if (!is_own || classroom::has_played_story(keys)) {
+    add_row(is_own ? "Rounds that you broke yourself" : "Rounds that they broke", attacks,
+            "record.attacks");
+    add_row("Repairs that were right at the first try", repairs, "record.repairs");
+  }
+  add_row(is_own ? "Missing rules that you exploited" : "Missing rules that they exploited", rules,
+          "record.rules");
   if (chrome.card && !chrome.card->verdict.empty())
     column.paragraph(ui.regular(type::kBody, theme.muted), chrome.card->verdict, "record.search");
   column.gap(6);

@@ -82,6 +82,13 @@ Says says_of(const Chrome& chrome, const WorkCount& tally) {
     if (!tally.solved.empty()) says.after.emplace_back(text::kSolvedByNobody);
     return says;
   }
+  if (!chrome.replaced_student.empty()) {
+    says.after.push_back(
+        "This computer has work under the ID " + chrome.replaced_student +
+        ". Was that a typo? Turns and reading can be moved to the new ID. Exercises that were made "
+        "from the old one have to be solved again.");
+    return says;
+  }
   if (tally.turns > 0)
     says.after.push_back(
         base::text("Turns won without Show me: ", tally.own_attacks, " of ", tally.turns, '.'));
@@ -122,6 +129,15 @@ bool draw_field(bool asked, bool is_new, const char* example, Selection& selecti
   outline(ui.list(), row, ink(written.active ? theme.accent : theme.line), kCorner);
   const Button me{"hand_in.me", "Use this ID", "", "Enter", Icon::None, Button::Style::Plain, is_new};
   return ui.button(set, me) || (written.entered && is_new);
+}
+
+void draw_correction(const Chrome& chrome, CommandSink& commands, Ui& ui, Rect row) {
+  const auto answer = [&](const char* name, const char* label, const Steering& command) {
+    if (ui.button(row.cut_left(ui.button_width(label) + 8), {name, label, "", ""})) commands.steer(command);
+    row.cut_left(8);
+  };
+  answer("hand_in.typo", "Yes, move it", cmd::CorrectStudent{});
+  answer("hand_in.other", "No, it is not mine", cmd::SetStudent{chrome.student});
 }
 
 void draw_ways(const Chrome& chrome, bool ready, CommandSink& commands, Ui& ui, Rect row) {
@@ -184,7 +200,9 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
   }
   rest.cut_top(kSubmissionGap);
   draw(says.after, words, ui, rest);
-  if (known) {
+  if (!chrome.replaced_student.empty()) {
+    draw_correction(chrome, commands, ui, rest.cut_top(target));
+  } else if (known) {
     draw_ways(chrome, tally.has_work && !is_new, commands, ui, rest.cut_top(target));
   } else if (buttons) {
     Rect row = rest.cut_top(target);

@@ -50,7 +50,10 @@ void write_span(const Frame& frame, const LaneSpan& span, const Rect& room, Ui& 
     return true;
   };
   if (room.w < 18) return;
-  if (span.leader == nullptr) return void(write(ui.medium(size, ui.theme().bad), "no leader"));
+  if (span.leader == nullptr) {
+    write(ui.medium(size, ui.theme().bad), "no leader");
+    return;
+  }
   const Pen pen = ui.semibold(size, kOnTerm);
   const Words name = server_name(frame, span.leader->node);
   const Words term = digits(span.leader->term.value());

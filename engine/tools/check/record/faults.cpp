@@ -64,7 +64,10 @@ class Outages {
     const auto change = [&](Outage outage, NodeId from, NodeId to) {
       const std::optional<bool> begins = effect_on(command, outage, from, to);
       if (!begins) return;
-      if (*begins) return void(begun_.emplace(std::tuple(outage, from, to), line));
+      if (*begins) {
+        begun_.emplace(std::tuple(outage, from, to), line);
+        return;
+      }
       const auto ended = begun_.extract({outage, from, to});
       ends_shown = ends_shown || (ended && shown.contains(ended.mapped()));
     };

@@ -161,7 +161,10 @@ class LogInferrer {
     const auto offer = std::partition_point(self.offers.begin(), self.offers.end(),
                                             [&](const Offer& one) { return one.line < request; });
     if (offer == self.offers.end() || offer->line != request) return;
-    if (refuses) return void(self.offers.erase(offer));
+    if (refuses) {
+      self.offers.erase(offer);
+      return;
+    }
     if (offer->term < self.offers.back().term)
       return;  // the reply has waited, and the log may have changed
     if (offer->end() < self.held.end) {

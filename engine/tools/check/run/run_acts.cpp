@@ -135,8 +135,10 @@ void Run::carry_out(const Planned& planned) {
   if (done && planned.action != 0) played_.effective.push_back(planned.action);
   if (done || planned.action == 0) return;
   // A stand-in for the leader or a follower waits for a leader.
-  if (planned.command.node != sim::kTheCrashed && !resolve(planned.command))
-    return void(plan_.insert({now_us_ + cluster().tick_us, planned}));
+  if (planned.command.node != sim::kTheCrashed && !resolve(planned.command)) {
+    plan_.insert({now_us_ + cluster().tick_us, planned});
+    return;
+  }
   remark(base::text("actions[", planned.action - 1, "] did not take place: ", done.error().message));
 }
 

@@ -37,7 +37,10 @@ std::string Run::folder_of(const Server& server) const { return scratch_->path()
 void Run::start(Server& server) {
   if (is_over()) return;
   auto process = Process::start(setup_.program, folder_of(server));
-  if (!process) return void(played_.error = process.error().message);
+  if (!process) {
+    played_.error = process.error().message;
+    return;
+  }
   server.process = std::move(*process);
   server.state = Server::State::Starting;
   server.printed = 0;

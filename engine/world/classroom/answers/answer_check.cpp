@@ -19,7 +19,7 @@ namespace {
 
 // Returns false if the budget has run out before `until_us`.
 bool play_within(lab::Run& run, sim::TimeUs until_us, EventBudget& budget) {
-  for (EventCounter events(run.world()); run.has_due(until_us, {}); run.step()) {
+  for (lab::EventCounter events(run.world()); run.has_due(until_us, {}); run.step()) {
     if (!budget.spend(events.count(run.world()))) return false;
   }
   run.run_until(until_us, {});
@@ -32,7 +32,7 @@ bool also_happens(const lab::Scenario& other, const lab::AnswerStep& step, sim::
   lab::Run run(std::make_shared<const lab::Scenario>(other));
   run.stop_telling();
   if (!play_within(run, from_us, budget)) return false;
-  EventCounter events(run.world());
+  lab::EventCounter events(run.world());
   while (!step.holds->holds(run.world()) || (step.until && !step.until->holds(run.world()))) {
     if (events.total() >= lab::kMaxAnswerWorldSteps || !run.has_due(until_us, {}) ||
         !budget.spend(events.count(run.world())))

@@ -52,14 +52,14 @@ base::Status read_choice_in_link(const lab::AnswerRunSpec& run, const lab::LinkP
 
 base::Status read_puzzle_in_link(const lab::Puzzle& puzzle, const lab::LinkParts& link,
                                  AnswerPosition& position) {
-  constexpr std::size_t kMaxOnOpenBoard = 2000;
-  const std::size_t most = puzzle.is_open() ? kMaxOnOpenBoard : lab::Puzzle::kMaxMoves;
+  const std::size_t most = puzzle.is_open() ? kMaxMovesOnOpenBoard : lab::Puzzle::kMaxMoves;
   if (link.has("moves") || link.has("challenge") || link.has("off")) {
-    position.moves = lab::moves_in_link(link.value("moves"));
-    if (!position.moves || position.moves->size() > most)
-      return base::Error{base::text("link: moves: expected up to ",
-                                    puzzle.is_open() ? base::grouped(most) : "four",
-                                    R"( moves, as in "crash.S1-timeout.S2")")};
+    std::string bad_move;
+    position.moves = lab::moves_in_link(link.value("moves"), &bad_move);
+    if (!position.moves) return wrong_value("moves", R"(moves such as "crash.S1-timeout.S2")", bad_move);
+    if (position.moves->size() > most)
+      return base::Error{base::text("link: moves: expected up to ", base::grouped(most), " moves, got ",
+                                    base::grouped(position.moves->size()))};
   }
   if (link.has("off")) {
     std::vector<std::string> rounds;

@@ -15,6 +15,8 @@
 
 namespace raftarium::classroom {
 
+inline constexpr std::size_t kMaxMovesOnOpenBoard = 2000;
+
 struct AnswerPosition {
   enum class Solver : std::uint8_t { Unknown, Reader, ShowMe };
 

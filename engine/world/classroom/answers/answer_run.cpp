@@ -40,7 +40,7 @@ base::Result<lab::Scenario> opened_scenario(const std::string& name) {
 
 // Returns false if the step does not end by `until_us`.
 lab::Resumable<bool> play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs until_us,
-                                      EventCounter& events, lab::SheetRules& rules) {
+                                      lab::EventCounter& events, lab::SheetRules& rules) {
   const auto is_wanted = [&](const lab::TimedDecision& each) {
     const raft::Decision& decision = each.decision;
     return !decision.ruling && decision.node == step.server &&
@@ -65,7 +65,7 @@ lab::Resumable<bool> play_answer_step(lab::Run& run, const lab::AnswerStep& step
 
 // `world`: where the run has ended.
 base::Error endless_step(const lab::AnswerStep& step, std::size_t number, const sim::World& world,
-                         sim::TimeUs until_us, const EventCounter& events) {
+                         sim::TimeUs until_us, const lab::EventCounter& events) {
   const std::string limit = events.total() < lab::kMaxAnswerWorldSteps
                                 ? base::text("the run's ", until_us / 1000, " ms")
                                 : base::text(lab::kMaxAnswerWorldSteps,
@@ -125,22 +125,13 @@ void seek_step_end(lab::Timeline& timeline, const StepEnd& end) {
   if (end.event) timeline.seek_event(*end.event);
 }
 
-lab::Resumable<> run_until_in_parts(lab::Timeline& timeline, sim::TimeUs time_us) {
-  constexpr std::uint64_t kStepsPerCount = 50;
-  EventCounter events(timeline.world());
-  for (bool has_arrived = false; !has_arrived;) {
-    has_arrived = timeline.run_until(time_us, kStepsPerCount);
-    co_yield events.count(timeline.world());
-  }
-}
-
 lab::Timeline AnswerRun::at_step(std::size_t step) const {
   lab::Timeline timeline(scenario);
   seek_step_end(timeline, ends.at(step));
   return timeline;
 }
 
-lab::Resumable<> skip_in_parts(lab::Run& run, sim::TimeUs time_us, EventCounter& events) {
+lab::Resumable<> skip_in_parts(lab::Run& run, sim::TimeUs time_us, lab::EventCounter& events) {
   while (events.total() < lab::kMaxAnswerWorldSteps && run.has_due(time_us, {})) {
     run.step();
     co_yield events.count(run.world());
@@ -185,7 +176,7 @@ lab::Resumable<base::Result<AnswerRun>> run_in_parts(const lab::Answer& answer,
   lab::Timeline timeline(shown.scenario);  // only a timeline keeps track of the places within an instant
   run.stop_telling();
   const sim::World& world = run.world();
-  EventCounter events(world);
+  lab::EventCounter events(world);
   co_await skip_in_parts(run, shown.from_us, events);
   const sim::TimeUs until_us = std::min(shown.scenario.duration_us, lab::kMaxAnswerUs);
   for (const lab::AnswerStep& step : variant.steps) {
@@ -203,7 +194,7 @@ lab::Resumable<base::Result<AnswerRun>> run_in_parts(const lab::Answer& answer,
     StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us(), std::nullopt, rules});
     if (!world.events().empty()) end.event = world.moments();
     if (!end.event) run.run_until(end.time_us, {});
-    co_await run_until_in_parts(timeline, end.time_us - 1);
+    co_await timeline.run_until_in_parts(end.time_us - 1);
     seek_step_end(timeline, end);
     shown.scenario.moments.push_back(
         {end.time_us, std::nullopt, base::text("Step ", number), step.says,

@@ -21,11 +21,10 @@ struct StepEnd {
   std::optional<std::uint64_t> event{};  // nullopt: after all events of that time
   lab::SheetRules rules{};               // that act in a round's step
 };
+// It has little to do once the timeline is at the microsecond before that end.
 void seek_step_end(lab::Timeline& timeline, const StepEnd& end);
-// Timeline::run_until(). After that of the microsecond before a step's end, seek_step_end() has little to do.
-lab::Resumable<> run_until_in_parts(lab::Timeline& timeline, sim::TimeUs time_us);
 // Run::run_until(), but it gives up when `events` has counted lab::kMaxAnswerWorldSteps.
-lab::Resumable<> skip_in_parts(lab::Run& run, sim::TimeUs time_us, EventCounter& events);
+lab::Resumable<> skip_in_parts(lab::Run& run, sim::TimeUs time_us, lab::EventCounter& events);
 
 struct AnswerRun {
   lab::Scenario scenario;  // its named moments are the steps

@@ -65,13 +65,14 @@ void PlayedAnswer::check_invariants() const {
 }
 
 lab::Resumable<base::Result<PlayedAnswer>> play_answer_in_parts(const lab::Answer& answer,
-                                                                AnswerPosition position) {
+                                                                AnswerPosition position,
+                                                                const Attack* earlier) {
   auto spec = std::make_shared<lab::AnswerRunSpec>(*answer.run);
   const bool is_usual = position.variant == spec->usual;
   std::optional<Attack> attack;
   if (spec->puzzle && (position.moves || (is_usual && !position.step))) {
     auto played =
-        co_await play_attack_in_parts(answer, position.moves.value_or(lab::Moves()), position.off);
+        co_await play_attack_in_parts(answer, position.moves.value_or(lab::Moves()), position.off, earlier);
     // If a teacher's puzzle cannot be played at all, the round's own steps show its failure.
     if (!played && position.moves) co_return played.error();
     if (played) attack = std::move(*played);

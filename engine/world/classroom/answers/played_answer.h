@@ -51,9 +51,10 @@ struct PlayedAnswer {
 };
 
 // The error says that the run cannot be played, or which part of the position does not fit it.
-// REQUIRES: the answer has a run, and the position's variant.
+// `earlier`: see play_attack_in_parts(). REQUIRES: the answer has a run, and the position's variant.
 lab::Resumable<base::Result<PlayedAnswer>> play_answer_in_parts(const lab::Answer& answer,
-                                                                AnswerPosition position);
+                                                                AnswerPosition position,
+                                                                const Attack* earlier = nullptr);
 inline base::Result<PlayedAnswer> play_answer(const lab::Answer& answer, AnswerPosition position) {
   return play_answer_in_parts(answer, std::move(position)).finish();
 }

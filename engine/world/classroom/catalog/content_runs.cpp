@@ -17,7 +17,7 @@ namespace {
 ContentRuns runs_of_document(const lab::KeptSession& document, RunEnd end) {
   const lab::KeptBranches& branches = document.branches;
   lab::Timeline timeline(document.scenario);
-  timeline.restore(branches);
+  timeline.restore(branches).finish();
   const lab::Journal& journal = timeline.journal();
   const bool has_later_actions = !journal.empty() && journal.back().step >= timeline.world().steps();
   const bool goes_on = has_later_actions && end == RunEnd::LastAction;

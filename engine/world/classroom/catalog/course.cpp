@@ -60,6 +60,18 @@ std::vector<CourseItem> order_of_chapters() {
   return order;
 }
 
+std::vector<std::string> keys_of_story() {
+  std::vector<std::string> keys;
+  for (const lab::Answer& answer : invent_raft().answers) {
+    if (!answer.run || !answer.run->puzzle) continue;
+    for (const lab::BoardSwitch& rule : answer.run->puzzle->switches)
+      keys.push_back(key_of_broken_rule(rule));
+    if (answer.run->has_choice)
+      keys.insert(keys.end(), {key_of_own_attack(answer), key_of_first_try(answer)});
+  }
+  return keys;
+}
+
 }  // namespace
 
 std::vector<CourseItem> items_of(const lab::Chapter& chapter) {
@@ -115,6 +127,29 @@ const lab::Answer* ending_of(const lab::Chapter& chapter) {
 std::string key_of_own_attack(const lab::Answer& round) { return "attack:" + round.id; }
 std::string key_of_broken_rule(const lab::BoardSwitch& rule) { return "broken:" + rule.round; }
 std::string key_of_first_try(const lab::Answer& round) { return "first-try:" + round.id; }
+
+bool has_played_story(const std::vector<std::string>& finished) {
+  const std::vector<lab::Answer>& all = invent_raft().answers;
+  return std::any_of(all.begin(), all.end(), [&](const lab::Answer& one) {
+    return one.run && one.run->has_choice &&
+           std::count(finished.begin(), finished.end(), answer_item(one.id).key()) > 0;
+  });
+}
+
+std::string result_of_story(const std::vector<std::string>& finished) {
+  std::string result;
+  for (const std::string& key : keys_of_story())
+    result += std::count(finished.begin(), finished.end(), key) > 0 ? '1' : '0';
+  return result;
+}
+
+std::vector<std::string> keys_in_result(std::string_view result) {
+  std::vector<std::string> keys = keys_of_story();
+  for (std::size_t i = keys.size(); i-- > 0;) {
+    if (i >= result.size() || result[i] != '1') keys.erase(keys.begin() + static_cast<std::ptrdiff_t>(i));
+  }
+  return keys;
+}
 
 std::optional<CourseItem> next_in_course(const CourseItem& item, bool on_first_path) {
   const bool is_round =

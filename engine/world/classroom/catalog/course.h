@@ -42,6 +42,11 @@ const lab::Answer* ending_of(const lab::Chapter& chapter);
 std::string key_of_own_attack(const lab::Answer& round);
 std::string key_of_first_try(const lab::Answer& round);
 std::string key_of_broken_rule(const lab::BoardSwitch& rule);  // the same for an attack on the open board
+// Whether any round of Invent Raft is among these keys.
+bool has_played_story(const std::vector<std::string>& finished);
+// For a link: a 1 or a 0 for each key of the three kinds above, in the order of the chapter.
+std::string result_of_story(const std::vector<std::string>& finished);
+std::vector<std::string> keys_in_result(std::string_view result);
 
 // The next answer or lesson. Returns nullopt after the last one, and if the course or the path lacks the item. The tour
 // leads to the first path.

@@ -10,43 +10,9 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "sim/world.h"
+#include "lab/timeline/event_counter.h"
 
 namespace raftarium::classroom {
-
-// Counts the events of one run. A value of a megabyte, or a message with a thousand entries, takes the time and the
-// memory of many heartbeats, so their bytes count as events too.
-class EventCounter {
- public:
-  explicit EventCounter(const sim::World& world)
-      : steps_(world.steps()), requests_(world.requests().size()) {
-    for (const auto& [id, flight] : world.flights()) flight_ = id;
-  }
-
-  // Call it after each step or instant. Returns the events since the last call.
-  std::uint64_t count(const sim::World& world) {
-    constexpr std::size_t kBytesPerEvent = 256;
-    constexpr std::size_t kBytesPerEntry = 64;  // not its sizeof, which differs in WebAssembly
-    std::uint64_t moved = 0;
-    for (auto at = world.flights().upper_bound(flight_); at != world.flights().end(); ++at) {
-      flight_ = at->first;
-      moved += at->second.message.entries.size() * kBytesPerEntry;
-    }
-    for (; requests_ < world.requests().size(); ++requests_)
-      moved += world.requests()[requests_].command.value.size() * world.members().size();
-    const std::uint64_t events = world.steps() - steps_ + moved / kBytesPerEvent;
-    steps_ = world.steps();
-    total_ += events;
-    return events;
-  }
-  std::uint64_t total() const { return total_; }
-
- private:
-  std::uint64_t steps_;
-  std::size_t requests_;
-  std::uint64_t flight_ = 0;  // id of the last message that was counted
-  std::uint64_t total_ = 0;
-};
 
 class EventBudget {
  public:

@@ -65,7 +65,7 @@ lab::Resumable<> play(const Exercise& exercise, const lab::Scenario& scenario, J
   lab::Run run(std::make_shared<const lab::Scenario>(scenario));
   look(exercise, run.world(), judgement);
   const sim::TimeUs end_us = scenario.end_us();
-  EventCounter events(run.world());
+  lab::EventCounter events(run.world());
   for (std::uint64_t steps = 0; run.has_due(end_us, journal); ++steps) {
     if (steps == kMostSteps) {
       judgement.refused = "the recording is longer than any solution needs";
@@ -113,6 +113,15 @@ std::vector<bool> right_answers(const Exercise& exercise, const std::vector<Answ
     right.push_back(answer.holds->holds(run->world()));
   }
   return right;
+}
+
+bool fits_budget(const lab::Scenario& scenario, EventBudget& budget) {
+  lab::Run run(std::make_shared<const lab::Scenario>(scenario));
+  run.stop_telling();
+  for (lab::EventCounter events(run.world()); run.has_due(scenario.end_us(), {}); run.step()) {
+    if (!budget.spend(events.count(run.world()))) return false;
+  }
+  return true;
 }
 
 // The promises that are broken by the end of `scenario`.
@@ -428,6 +437,11 @@ std::vector<std::string> check(const Exercise& exercise, std::size_t students) {
       const std::string whose = student.empty() ? std::string() : base::text(" for ", student);
       wrong.push_back(base::text(exercise.name, whose, ": ", what));
     };
+    // Each check plays the scenario hundreds of times.
+    if (EventBudget budget; is_case && !fits_budget(own.scenario, budget)) {
+      complain("its scenario is too long: " + budget.refusal() + R"(; shorten its "duration")");
+      return wrong;
+    }
     for (const std::vector<Answer>* answers : {&own.answers, &own.reasons}) {
       if (answers->empty()) continue;
       const std::vector<bool> right = right_answers(own, *answers);

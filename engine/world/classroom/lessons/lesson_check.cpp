@@ -138,7 +138,7 @@ std::string complex_scripts_in(std::string_view text) {
 lab::Resumable<StepRun> run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudget& budget,
                                  sim::TimeUs patience_us) {
   StepRun run;
-  EventCounter events(timeline.world());
+  lab::EventCounter events(timeline.world());
   const sim::TimeUs until_us = timeline.now_us() + patience_us;
   while (true) {
     run.end = timeline.instant();

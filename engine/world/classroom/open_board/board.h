@@ -53,7 +53,7 @@ class Board {
   const lab::Puzzle* puzzle_;
   lab::Run run_;
   sim::TimeUs end_us_;
-  EventCounter events_;
+  lab::EventCounter events_;
   lab::Moves moves_;
   lab::Moves faults_;  // on the open board: the moves "isolate" and "drop" that are in force
   std::vector<lab::Action> actions_;

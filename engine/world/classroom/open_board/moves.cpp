@@ -62,10 +62,11 @@ std::optional<Move> parse_move(std::string_view text, const sim::Names& names) {
   return std::nullopt;
 }
 
-std::optional<Moves> moves_in_link(std::string_view text) {
+std::optional<Moves> moves_in_link(std::string_view text, std::string* bad_move) {
   Moves moves;
   while (!text.empty()) {
     std::string one(text.substr(0, text.find('-')));
+    if (bad_move != nullptr) *bad_move = one;
     text.remove_prefix(std::min(one.size() + 1, text.size()));
     std::replace(one.begin(), one.end(), '.', ' ');
     const std::optional<Move> move = parse_move(one);

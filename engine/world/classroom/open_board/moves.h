@@ -44,8 +44,9 @@ sim::Command command_of(const Move& move);
 
 // In a file: "heal S1" or "drop S1 S5", or the move's label or button. Only the case of names matters.
 std::optional<Move> parse_move(std::string_view text, const sim::Names& names = {});
-// A link has dots in place of the spaces, and dashes between the moves.
-std::optional<Moves> moves_in_link(std::string_view text);
+// A link has dots in place of the spaces, and dashes between the moves. `bad_move` gets the first one that cannot
+// be read.
+std::optional<Moves> moves_in_link(std::string_view text, std::string* bad_move = nullptr);
 std::string to_link(const Moves& moves);
 // The same in base64url, so that the reader of a challenge's link does not see the attack.
 std::optional<Moves> moves_in_challenge(std::string_view text);

@@ -47,8 +47,10 @@ lab::Resumable<base::Result<Position>> position_of(const lab::Answer& answer,
   co_return std::move(position);
 }
 
-void append_actions(lab::Scenario& scenario, const Board& board) {
-  scenario.actions.insert(scenario.actions.end(), board.actions().begin(), board.actions().end());
+void append_actions(lab::Scenario& scenario, const Board& board, std::size_t from = 0) {
+  scenario.actions.insert(scenario.actions.end(),
+                          board.actions().begin() + static_cast<std::ptrdiff_t>(from),
+                          board.actions().end());
   scenario.duration_us = std::max(scenario.duration_us, board.world().now_us());
 }
 
@@ -135,7 +137,24 @@ lab::Resumable<Consequence> add_consequences(Attack& attack, Board& board, const
   co_return std::move(summary);
 }
 
+lab::Resumable<base::Result<Attack>> attack_without_moves(const lab::Answer& answer,
+                                                          std::optional<std::size_t> off) {
+  auto position = co_await position_of(answer, off);
+  if (!position) co_return position.error();
+  Board board = co_await Board::set_up(*answer.run->puzzle, position->run.scenario, position->at_us());
+  Attack attack{{}, std::move(position->variant), std::move(position->run)};
+  attack.run.events += board.events();
+  attack.board = std::make_shared<const Board>(std::move(board));
+  attack.off = off;
+  co_return std::move(attack);
+}
+
 }  // namespace
+
+bool Attack::leads_to(const lab::Moves& more, std::optional<std::size_t> with_off) const {
+  return with_off == off && !next.empty() && more.size() > moves.size() &&
+         std::equal(moves.begin(), moves.end(), more.begin());
+}
 
 const sim::Request* promised_write(const lab::Puzzle& puzzle, const sim::World& world) {
   const sim::RequestList& requests = world.requests();
@@ -143,12 +162,16 @@ const sim::Request* promised_write(const lab::Puzzle& puzzle, const sim::World& 
 }
 
 lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& answer, lab::Moves moves,
-                                                          std::optional<std::size_t> off) {
+                                                          std::optional<std::size_t> off,
+                                                          const Attack* earlier) {
   const lab::Puzzle& puzzle = *answer.run->puzzle;
-  auto position = co_await position_of(answer, off);
-  if (!position) co_return position.error();
-  Board board = co_await Board::set_up(puzzle, position->run.scenario, position->at_us());
-  Attack attack{{}, std::move(position->variant), std::move(position->run)};
+  const bool continues = earlier != nullptr && earlier->leads_to(moves, off);
+  base::Result<Attack> begun = continues ? *earlier : Attack();
+  if (!continues) begun = co_await attack_without_moves(answer, off);
+  if (!begun) co_return begun.error();
+  Attack& attack = *begun;
+  Board board = *attack.board;
+  moves.erase(moves.begin(), moves.begin() + static_cast<std::ptrdiff_t>(attack.moves.size()));
   std::vector<lab::AnswerStep>& steps = attack.variant.steps;
   const sim::Names& names = attack.run.scenario.cluster.names;
   for (const lab::Move& move : moves) {
@@ -180,9 +203,10 @@ lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& ans
       add_step(attack, std::move(summary));
     }
   }
-  append_actions(attack.run.scenario, board);
-  append_actions(*attack.variant.scenario, board);
-  attack.run.events += board.events();
+  append_actions(attack.run.scenario, board, attack.board->actions().size());
+  append_actions(*attack.variant.scenario, board, attack.board->actions().size());
+  attack.run.events += board.events() - attack.board->events();
+  attack.board = std::make_shared<const Board>(board);
   attack.next = board.possible_moves();
   attack.wins = attack.variant.harms = board.has_won();
   attack.is_too_long = board.is_too_long();

@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,6 +19,8 @@
 
 namespace raftarium::classroom {
 
+class Board;
+
 struct Attack {
   lab::Moves moves;
   // The steps of the puzzle's setup, and then one for each consequence of the moves.
@@ -26,16 +29,23 @@ struct Attack {
   std::vector<std::size_t> first_steps{};  // of each move
   lab::Moves next{};                       // that are possible now; empty if the attack is over
   bool wins = false;
-  bool is_too_long = false;  // it was given up after lab::kMaxAnswerWorldSteps events
-  std::string failure{};     // why it has failed; empty unless it is over without winning
+  bool is_too_long = false;              // it was given up after lab::kMaxAnswerWorldSteps events
+  std::string failure{};                 // why it has failed; empty unless it is over without winning
+  std::shared_ptr<const Board> board{};  // after the last move
+  std::optional<std::size_t> off{};      // the switch
+
+  // Whether those moves are these, and then more, under the same rules.
+  bool leads_to(const lab::Moves& more, std::optional<std::size_t> with_off) const;
 };
 
 // REQUIRES for all functions here: the answer's run has a puzzle.
 //
 // The error says that the setup cannot be played, or that a move is not possible. The open board passes over such a
-// move, and ends with the one that wins. `off`: the index of one of its switches.
+// move, and ends with the one that wins. `off`: the index of one of its switches. `earlier` may be null. If it leads to
+// `moves`, only the new ones are played.
 lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& answer, lab::Moves moves,
-                                                          std::optional<std::size_t> off);
+                                                          std::optional<std::size_t> off,
+                                                          const Attack* earlier = nullptr);
 inline base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Moves& moves,
                                         std::optional<std::size_t> off = {}) {
   return play_attack_in_parts(answer, moves, off).finish();

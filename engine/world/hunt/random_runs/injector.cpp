@@ -104,7 +104,10 @@ bool FaultInjector::wait(sim::TimeUs time_us, FaultTarget::Stop stop) {
 }
 
 void FaultInjector::serve_clients(sim::TimeUs time_us) {
-  if (traits_.requests_per_timeout == 0) return void(wait(time_us));
+  if (traits_.requests_per_timeout == 0) {
+    wait(time_us);
+    return;
+  }
   const sim::TimeUs until_us =
       std::min(limit_us_, (target_.now_us() + time_us) / kMillisecond * kMillisecond);
   with_stream("clients", [&] {

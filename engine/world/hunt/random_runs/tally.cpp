@@ -139,7 +139,7 @@ std::string to_json(const Tally& tally) {
 }
 
 base::Result<Tally> read_tally(const std::string& file, std::string_view json) {
-  const auto text = json::JsonText::parse(file, json);
+  const auto text = json::JsonText::read(file, json);
   if (!text) return text.error();
   return TallyReader(*text).read(text->root());
 }

@@ -4,6 +4,7 @@
 
 #include "base/duration.h"
 #include "base/encoding.h"
+#include "lab/scenario/scenario.h"
 
 namespace raftarium::lab {
 
@@ -16,9 +17,8 @@ std::string LinkParts::value(std::string_view name) const {
 }
 
 base::Result<std::int64_t> LinkParts::time_us() const {
-  constexpr std::int64_t kLongestUs = 600'000'000;
   if (!has("t")) return std::int64_t{0};
-  auto time_us = base::parse_link_time(value("t"), kLongestUs);
+  auto time_us = base::parse_link_time(value("t"), kMaxDurationUs);
   if (time_us) return time_us;
   return base::Error{"link: t: " + time_us.error().message};
 }
@@ -32,6 +32,11 @@ LinkParts parts_of_link(std::string_view link) {
   const std::size_t query = std::min(whole.find('?'), fragment);
   LinkParts parts{whole.substr(std::min(query + 1, fragment), fragment - std::min(query + 1, fragment)),
                   whole.substr(fragment)};
+  if (parts.fragment.starts_with("#q=")) {
+    const std::size_t end = std::min(parts.fragment.find('#', 1), parts.fragment.size());
+    parts.query += (parts.query.empty() ? "" : "&") + parts.fragment.substr(3, end - 3);
+    parts.fragment.erase(0, end);
+  }
   // People also append options to the link of a scenario or a task. "&d=" is a document.
   const std::size_t options = parts.fragment.find('&');
   if ((parts.fragment.starts_with("#s=") || parts.fragment.starts_with("#t=")) &&
@@ -40,6 +45,19 @@ LinkParts parts_of_link(std::string_view link) {
     parts.fragment.resize(options);
   }
   return parts;
+}
+
+std::string with_short_query(const std::string& link) {
+  constexpr std::size_t kMaxPart = 1000;
+  const LinkParts parts = parts_of_link(link);
+  std::string query;
+  std::string moved;
+  for (std::size_t at = 0, end = 0; at < parts.query.size(); at = end + 1) {
+    end = std::min(parts.query.find('&', at), parts.query.size());
+    (end - at > kMaxPart ? moved : query) += '&' + parts.query.substr(at, end - at);
+  }
+  if (moved.empty()) return link;
+  return query.replace(0, 1, "?") + moved.replace(0, 1, "#q=") + parts.fragment;
 }
 
 bool is_any_link(std::string_view text) {

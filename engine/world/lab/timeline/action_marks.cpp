@@ -22,7 +22,7 @@ raft::NodeId stand_in_for(const sim::Command& command, const sim::World& world) 
 }
 
 // Messages get other numbers in another run, so the action waits for the same one of its type on its link.
-void wait_for_message(Action& action, const std::vector<TracedMessage>& messages) {
+void wait_for_message(Action& action, const Records<TracedMessage>& messages) {
   const auto found = std::find_if(messages.begin(), messages.end(), [&](const TracedMessage& message) {
     return message.id == action.command.message;
   });
@@ -96,7 +96,7 @@ ActionLog ActionLog::until(std::uint64_t step) const {
 }
 
 std::vector<ActionMark> ActionLog::marks(const Scenario& scenario, const Journal& journal,
-                                         const std::vector<TracedMessage>& messages) const {
+                                         const Records<TracedMessage>& messages) const {
   std::vector<ListedMark> listed;
   std::uint32_t number = 0;
   for (const Action& action : scenario.actions) {

@@ -37,7 +37,7 @@ class ActionLog {
   // First the scenario's own actions, then those of the journal, except where the order within an instant
   // requires otherwise. `messages`: all that the branch has sent.
   std::vector<ActionMark> marks(const Scenario& scenario, const Journal& journal,
-                                const std::vector<TracedMessage>& messages) const;
+                                const Records<TracedMessage>& messages) const;
 
  private:
   struct Result {

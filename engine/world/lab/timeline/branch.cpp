@@ -1,7 +1,9 @@
 #include "lab/timeline/branch.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
+#include <tuple>
 #include <utility>
 
 namespace raftarium::lab {
@@ -46,8 +48,7 @@ std::shared_ptr<BranchTree> new_tree(Scenario scenario) {
   return tree;
 }
 
-Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t moments_before,
-               std::size_t most_messages) {
+Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t moments_before) {
   Branch child;
   child.scenario = parent.scenario;
   child.edition = parent.edition;
@@ -69,35 +70,32 @@ Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t mome
   std::copy_if(parent.checkpoints.begin(), parent.checkpoints.end(), std::back_inserter(child.checkpoints),
                is_past);
   std::copy_if(parent.recent.begin(), parent.recent.end(), std::back_inserter(child.recent), is_past);
-  for (const Mark& mark : parent.marks) {
-    if (mark.event <= moments_before) child.marks.push_back(mark);
-  }
-  for (const StoryLine& line : parent.story) {
-    if (line.event <= moments_before && line.time_us <= item.time_us) child.story.push_back(line);
-  }
-  for (const DiskWork& work : parent.disk_work) {
-    if (work.event <= moments_before && work.time_us <= item.time_us) child.disk_work.push_back(work);
-  }
-  for (const VoteRejection& rejection : parent.rejections) {
-    if (rejection.event <= moments_before) child.rejections.push_back(rejection);
-  }
-  child.messages = messages_until(parent, moments_before, most_messages);
+  child.marks = records_until(parent.marks, moments_before, item.time_us);
+  child.story = records_until(parent.story, moments_before, item.time_us);
+  child.disk_work = records_until(parent.disk_work, moments_before, item.time_us);
+  child.rejections = records_until(parent.rejections, moments_before, item.time_us);
+  child.messages = parent.messages.until(moments_before);
   return child;
 }
 
-Branch outline_of(const Branch& branch) {
-  Branch outline;
-  outline.view = branch.view;
-  outline.scenario = branch.scenario;
-  outline.end_step = branch.end_step;
-  outline.fork = branch.fork;
-  outline.inherited = branch.inherited;
-  outline.journal = branch.journal;
-  outline.deleted = branch.deleted;
-  return outline;
+std::shared_ptr<const Branch> outline_of(const Branch& branch) {
+  const auto changing_parts = [](const Branch& b) {
+    return std::make_tuple(std::cref(b.view), b.scenario.get(), b.end_step, b.inherited, b.journal.size());
+  };
+  if (branch.outline != nullptr && changing_parts(*branch.outline) == changing_parts(branch))
+    return branch.outline;
+  auto outline = std::make_shared<Branch>();
+  outline->view = branch.view;
+  outline->scenario = branch.scenario;
+  outline->end_step = branch.end_step;
+  outline->fork = branch.fork;
+  outline->inherited = branch.inherited;
+  outline->journal = branch.journal;
+  outline->deleted = branch.deleted;
+  return branch.outline = std::move(outline);
 }
 
-Branch filled_in(Branch outline, const BranchTree& tree, std::size_t most_messages) {
+Branch filled_in(Branch outline, const BranchTree& tree) {
   const Branch* source = nullptr;
   const Run* start = nullptr;
   const auto consider = [&](const Branch& other) {
@@ -113,7 +111,7 @@ Branch filled_in(Branch outline, const BranchTree& tree, std::size_t most_messag
   Branch branch = source == nullptr
                       ? new_branch(outline.scenario)
                       : past_of(*source, {start->world().steps(), start->world().now_us(), {}},
-                                start->world().moments(), most_messages);
+                                start->world().moments());
   if (source != nullptr) branch.moments = start->moments().places();
   branch.view = outline.view;
   branch.fork = outline.fork;
@@ -132,30 +130,25 @@ bool plays_the_same(const Branch& a, const Branch& b) {
   return a.scenario == b.scenario && a.journal == b.journal;
 }
 
-const Scenario& TimelineState::scenario() const { return *tree->branches[branch].scenario; }
+const Scenario& TimelineState::scenario() const { return *branches[branch]->scenario; }
 
 bool TimelineState::has_same_branches(const TimelineState& other) const {
-  return std::equal(tree->branches.begin(), tree->branches.end(), other.tree->branches.begin(),
-                    other.tree->branches.end(), [](const Branch& a, const Branch& b) {
-                      return plays_the_same(a, b) && a.view.name == b.view.name;
+  return std::equal(branches.begin(), branches.end(), other.branches.begin(), other.branches.end(),
+                    [](const auto& a, const auto& b) {
+                      return a == b || (plays_the_same(*a, *b) && a->view.name == b->view.name);
                     });
 }
 
-std::vector<TracedMessage> messages_until(const Branch& branch, std::uint64_t event, std::size_t limit,
-                                          std::vector<TracedMessage> found) {
-  const std::vector<TracedMessage>& all = branch.messages;
-  const auto end = std::upper_bound(
-      all.begin(), all.end(), event,
-      [](std::uint64_t at, const TracedMessage& message) { return at < message.sent_event; });
-  const auto count = std::min(limit, static_cast<std::size_t>(end - all.begin()));
-  found.assign(end - static_cast<std::ptrdiff_t>(count), end);
-  for (TracedMessage& message : found) {
-    if (message.ended_event <= event) continue;
-    message.ended_us = -1;
-    message.ended_event = 0;
-    message.lost = false;
-  }
-  return found;
+sim::TimeUs TimelineState::simulated_us() const {
+  sim::TimeUs total_us = 0;
+  for (const auto& one : branches) total_us += one->view.end_us - one->view.fork_us;
+  return total_us;
+}
+
+std::size_t TimelineState::actions() const {
+  std::size_t count = 0;
+  for (const auto& one : branches) count += one->journal.size();
+  return count;
 }
 
 Checkpoint common_past(const Branch& a, const Branch& b) {

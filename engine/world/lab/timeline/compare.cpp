@@ -113,7 +113,7 @@ void compare_logs(const sim::World& a, const sim::World& b, BranchComparison& ou
 
 }  // namespace
 
-Upcoming look_ahead(Run run, const Journal& journal, sim::TimeUs end_us) {
+Upcoming look_ahead(Run& run, const Journal& journal, sim::TimeUs end_us) {
   if (!to_next_moment(run, journal, end_us)) return {};
   return {run.world().now_us(), told(run.world())};
 }

@@ -11,8 +11,8 @@ namespace raftarium::lab {
 BranchComparison compare_runs(Run a, const Journal& journal_a, sim::TimeUs end_a_us, Run b,
                               const Journal& journal_b, sim::TimeUs end_b_us);
 
-// Returns the first moment after the position of `run` at which something happens. Its text is empty if there is none
+// Plays `run` to the first moment at which something happens, and returns it. Its text is empty if there is none
 // by `end_us`.
-Upcoming look_ahead(Run run, const Journal& journal, sim::TimeUs end_us);
+Upcoming look_ahead(Run& run, const Journal& journal, sim::TimeUs end_us);
 
 }  // namespace raftarium::lab

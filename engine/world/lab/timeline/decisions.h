@@ -40,6 +40,13 @@ struct TimedDecision {
   StepContext context{};
 };
 
+// A step that was played again.
+struct LastStep {
+  const sim::World& before;
+  const sim::World& after;
+  std::vector<TimedDecision> decisions;
+};
+
 // Collects the decisions of all members, one step at a time.
 class DecisionLog : private raft::Observer {
  public:

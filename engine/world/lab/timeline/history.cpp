@@ -73,9 +73,7 @@ History History::until(std::uint64_t event) const {
     if (term.until_event > event) term.until_event = 0;
     if (term.from_event <= event) past.leaders.push_back(term);
   }
-  for (const LogChange& change : log_changes) {
-    if (change.event <= event) past.log_changes.push_back(change);
-  }
+  past.log_changes = log_changes.take_while([&](const LogChange& change) { return change.event <= event; });
   return past;
 }
 

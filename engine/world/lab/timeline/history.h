@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "lab/timeline/records.h"
 #include "raft/types.h"
 #include "sim/world.h"
 
@@ -54,7 +55,7 @@ struct LogChange {
 
 struct History {
   std::vector<LeaderTerm> leaders;
-  std::vector<LogChange> log_changes;
+  Records<LogChange> log_changes;
 
   // For a branch that shares the first `event` events.
   History until(std::uint64_t event) const;

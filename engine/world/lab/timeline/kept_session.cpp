@@ -129,6 +129,15 @@ void read_branch(json::FieldReader& fields, const json::Json& value, KeptSession
 
 }  // namespace
 
+sim::TimeUs KeptBranches::simulated_us() const {
+  sim::TimeUs total_us = 0;
+  for (const Branch& branch : all) {
+    const bool forks = &branch != &all.front() && !branch.scenario;
+    total_us += branch.end_us - (forks ? branch.acts.front().time_us : 0);
+  }
+  return total_us;
+}
+
 std::string to_json(const KeptSession& session) {
   const KeptBranches& branches = session.branches;
   json::Json root = {{"session", kKeptVersion},

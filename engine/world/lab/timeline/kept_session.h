@@ -34,6 +34,7 @@ struct KeptBranches {
   std::uint64_t event = 0;
   std::uint64_t digest = 0;  // at the current position
 
+  sim::TimeUs simulated_us() const;  // see TimelineState
   bool has_acts() const { return all.size() > 1 || !all.front().acts.empty(); }
 };
 

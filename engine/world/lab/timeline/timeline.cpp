@@ -13,12 +13,20 @@ namespace raftarium::lab {
 namespace {
 
 constexpr std::uint64_t kDecisionSteps = 1'000;
+constexpr std::uint64_t kStepsPerCopy = 64;  // these take about as long as a copy of a run
 
 }  // namespace
 
 Timeline::Timeline(Scenario scenario) : impl_(std::make_shared<Impl>(new_tree(std::move(scenario)), 0)) {}
-Timeline::Timeline(const TimelineState& state) : Timeline(*state.tree->original) { revert(state); }
 Timeline::Timeline(std::shared_ptr<Impl> impl) : impl_(std::move(impl)) {}
+
+Timeline Timeline::copy() const {
+  auto copied = std::make_shared<Impl>(std::make_shared<BranchTree>(*impl_->tree), branch());
+  copied->run = impl_->run;
+  copied->edition = impl_->edition;
+  copied->has_arrived = impl_->has_arrived;
+  return Timeline(std::move(copied));
+}
 
 Timeline Timeline::cursor(BranchId branch) const {
   return Timeline(std::make_shared<Impl>(impl_->tree, branch));
@@ -33,7 +41,7 @@ std::shared_ptr<const std::vector<ActionMark>> Timeline::action_marks() const {
   Branch& b = impl_->here();
   if (!b.action_marks)
     b.action_marks = std::make_shared<const std::vector<ActionMark>>(
-        b.actions.marks(*b.scenario, b.journal, b.messages));
+        b.actions.marks(*b.scenario, b.journal, b.messages.sent()));
   return b.action_marks;
 }
 
@@ -75,7 +83,7 @@ void Timeline::rewrite(Scenario scenario) {
   Branch outline = new_branch(std::make_shared<const Scenario>(std::move(scenario)));
   const BranchView& old = i.here().view;
   outline.view = {.id = old.id, .parent = old.parent, .name = old.name, .revised = old.id != 0};
-  i.replay(std::move(outline));
+  i.replay(outline).finish();
   i.here().spacing = Impl::kRevisionSpacing;
 }
 
@@ -83,22 +91,28 @@ void Timeline::annotate(std::string title, std::string description, std::vector<
   Impl& i = *impl_;
   const std::shared_ptr<const Scenario> old = i.here().scenario;
   auto changed = std::make_shared<Scenario>(*old);
-  changed->title = std::move(title);
-  changed->description = std::move(description);
   changed->moments = std::move(moments);
   for (const NamedMoment& moment : changed->moments) {
     if (!moment.when) changed->duration_us = std::max(changed->duration_us, moment.at_us);
+  }
+  const bool has_same_moments = to_json(*changed, false) == to_json(*old, false);
+  changed->title = std::move(title);
+  changed->description = std::move(description);
+  if (has_same_moments) {
+    // Runs do not read the other texts.
+    for (Branch& b : i.branches) b.scenario = b.scenario == old ? changed : b.scenario;
+    return;
   }
   const BranchId current = i.branch;
   const Position position{world().steps(), now_us()};
   for (i.branch = 0; i.branch < i.branches.size(); ++i.branch) {
     if (i.here().scenario != old) continue;
-    Branch outline = outline_of(i.here());
+    Branch outline = *outline_of(i.here());
     outline.scenario = changed;
-    i.replay(std::move(outline));
+    i.replay(outline).finish();
   }
   i.branch = current;
-  i.seek_step(position);
+  i.seek_step(position).finish();
 }
 
 const sim::World& Timeline::world() const { return impl_->world(); }
@@ -108,7 +122,11 @@ std::uint64_t Timeline::digest() const { return impl_->world().digest(); }
 bool Timeline::has_more_now() const { return impl_->run.has_due(now_us(), impl_->here().journal); }
 
 Upcoming Timeline::next() const {
-  return look_ahead(impl_->run, impl_->here().journal, now_us() + Impl::kLongestSilence);
+  Run& run = impl_->resume(impl_->ahead, impl_->run, [&](const sim::World& w) {
+    return w.steps() <= world().steps() && w.steps() + kStepsPerCopy >= world().steps();
+  });
+  while (run.world().steps() < world().steps()) run.step(journal());
+  return look_ahead(run, journal(), now_us() + Impl::kLongestSilence);
 }
 
 std::span<const TimedDecision> Timeline::decisions() const {
@@ -134,13 +152,28 @@ std::span<const TimedDecision> Timeline::decisions() const {
 Run Timeline::run_at(std::uint64_t event) const {
   Impl& i = *impl_;
   const Run& start = *last_checkpoint(i.here(), [&](const sim::World& w) { return w.moments() < event; });
-  const std::pair on(i.branch, i.here().edition);
-  if (std::exchange(i.behind_on, on) != on || !i.behind || i.behind->world().moments() > event ||
-      i.behind->world().steps() < start.world().steps())
-    i.behind.emplace(start).stop_telling();
-  Run& past = *i.behind;
+  Run& past = i.resume(i.behind, start, [&](const sim::World& w) {
+    return w.moments() <= event && w.steps() >= start.world().steps();
+  });
   while (past.world().moments() < event) past.step(journal());
   return past;
+}
+
+LastStep Timeline::last_step() const {
+  Impl& i = *impl_;
+  const std::uint64_t step = world().steps() - 1;
+  const auto follow = [&](Impl::Follower& follower, const Run& start, std::uint64_t from) -> Run& {
+    Run& run = i.resume(follower, start,
+                        [&](const sim::World& w) { return w.steps() <= step && w.steps() >= from; });
+    while (run.world().steps() < step) run.step(journal());
+    return run;
+  };
+  const Run& start = *last_checkpoint(i.here(), [&](const sim::World& w) { return w.steps() <= step; });
+  const Run& before = follow(i.before_last, start, start.world().steps());
+  Run& again = follow(i.in_last, before, step - std::min(step, kStepsPerCopy));
+  DecisionLog log;
+  log.observe_step(again, again.world(), [&] { again.step(journal()); });
+  return {before.world(), again.world(), std::move(log.decisions)};
 }
 
 bool Timeline::is_at_event() const {
@@ -154,6 +187,16 @@ const Journal& Timeline::journal() const { return impl_->here().journal; }
 void Timeline::step_event() { impl_->seek_event(impl_->world().moments() + 1); }
 bool Timeline::run_until(sim::TimeUs time_us, std::uint64_t most_steps) {
   return time_us < now_us() || impl_->run_until(time_us, most_steps);
+}
+Resumable<> Timeline::run_until_in_parts(sim::TimeUs time_us) {
+  Impl& i = *impl_;
+  if (time_us < now_us()) co_return;
+  skip_towards(time_us);
+  co_await i.advance_while([&i, time_us] { return i.run.has_due(time_us, i.here().journal); });
+  i.arrive(time_us);
+}
+void Timeline::skip_towards(sim::TimeUs time_us) {
+  impl_->skip_ahead([&](const sim::World& w) { return w.now_us() < time_us; });
 }
 void Timeline::step_back() {
   const std::uint64_t now = impl_->world().moments();
@@ -169,6 +212,7 @@ bool Timeline::seek_place(sim::TimeUs time_us, std::optional<sim::Place> place, 
     i.load([&](const sim::World& w) { return w.now_us() < time_us; });
     most_steps = raft::kNoLimit;
   }
+  if (most_steps == raft::kNoLimit) skip_towards(time_us);
   for (; i.has_step_by(place ? time_us - 1 : time_us); i.advance_one()) {
     if (most_steps-- == 0) return false;
   }
@@ -203,28 +247,26 @@ void Timeline::seek_last_act() {
 }
 
 void Timeline::branch_off(const Journal& acts) {
-  impl_->load_before(acts.front());
-  impl_->fork_again(acts.front(), raft::kNoLimit);
+  impl_->fork_again(acts.front()).finish();
   // As if done by hand, because the numbers of actions refer to the scenario.
   for (const JournalItem& item : acts)
     impl_->here().journal.push_back({item.step, item.time_us, item.command});
 }
 
 TimelineState Timeline::state() const {
-  auto tree = std::make_shared<BranchTree>();
-  tree->original = impl_->tree->original;
-  for (const Branch& b : impl_->branches) tree->branches.push_back(outline_of(b));
-  return {std::move(tree), branch(), world().steps(), now_us()};
+  TimelineState state{impl_->tree->original, {}, branch(), world().steps(), now_us()};
+  for (const Branch& b : impl_->branches) state.branches.push_back(outline_of(b));
+  return state;
 }
 
-void Timeline::revert(const TimelineState& state) {
+Resumable<> Timeline::revert(TimelineState state) {
   Impl& i = *impl_;
-  i.tree->original = state.tree->original;
-  for (std::size_t gone = state.tree->branches.size(); gone < i.branches.size(); ++gone)
+  i.tree->original = state.original;
+  for (std::size_t gone = state.branches.size(); gone < i.branches.size(); ++gone)
     set_aside(std::move(i.branches[gone]), *i.tree);
-  i.branches.resize(state.tree->branches.size());
+  i.branches.resize(state.branches.size());
   for (i.branch = 0; i.branch < i.branches.size(); ++i.branch) {
-    const Branch& wanted = state.tree->branches[i.branch];
+    const Branch& wanted = *state.branches[i.branch];
     if (wanted.deleted) {
       i.here() = wanted;
     } else if (plays_the_same(i.here(), wanted)) {
@@ -233,17 +275,18 @@ void Timeline::revert(const TimelineState& state) {
       i.here().view.end_event = played.end_event;
       i.here().inherited = wanted.inherited;
     } else {
-      i.replay(wanted);
+      co_await i.replay(wanted);
     }
   }
   i.branch = state.branch;
   i.forget_caches();
-  i.seek_step({state.step, state.time_us});
+  const Position position{state.step, state.time_us};
+  co_await i.seek_step(position);
 }
 
 void Timeline::rename_branch(BranchId branch, const std::string& name) {
-  constexpr std::size_t kMaxLength = 100;
-  if (impl_->exists(branch)) impl_->branches[branch].view.name = base::first_characters(name, kMaxLength);
+  if (impl_->exists(branch))
+    impl_->branches[branch].view.name = base::first_characters(name, Impl::kMaxNameLength);
 }
 
 base::Status Timeline::delete_branch(BranchId branch) {
@@ -293,7 +336,7 @@ std::vector<BranchView> Timeline::branches() const {
 }
 
 std::size_t Timeline::bytes_in_flight() const {
-  std::size_t bytes = 0;
+  std::size_t bytes = in_flight_of(impl_->tree->undone.checkpoints);
   for (const Branch& b : impl_->branches) bytes += in_flight_of(b.checkpoints) + in_flight_of(b.recent);
   return bytes;
 }
@@ -304,7 +347,7 @@ std::vector<ActionOutcome> Timeline::undone() const {
   return is_over ? impl_->run.undone() : std::vector<ActionOutcome>();
 }
 
-const std::vector<Mark>& Timeline::marks() const { return impl_->here().marks; }
+const Records<Mark>& Timeline::marks() const { return impl_->here().marks; }
 
 const std::vector<LeaderChange>& Timeline::leader_changes() const { return impl_->here().leaders; }
 
@@ -334,19 +377,14 @@ void Timeline::seek_moment(const MomentPlace& moment) {
   seek_event(event);
 }
 
-std::span<const StoryLine> Timeline::story(std::size_t limit) const {
-  const std::vector<StoryLine>& all = impl_->here().story;
-  const auto end = std::partition_point(all.begin(), all.end(), [&](const StoryLine& line) {
-    return line.event <= event_count() && line.time_us <= now_us();
-  });
-  const auto past = static_cast<std::size_t>(end - all.begin());
-  return std::span(all).first(past).last(std::min(limit, past));
+Records<StoryLine> Timeline::story(std::size_t limit) const {
+  return records_until(impl_->here().story, event_count(), now_us()).newest(limit);
 }
 
 const std::vector<StoryLine>& Timeline::folded_story() const {
   Impl::Folded& folded = impl_->folded;
   const Branch& here = impl_->here();
-  const std::span<const StoryLine> all = story(Impl::kMaxStoryLines);
+  const Records<StoryLine> all = story(Impl::kMaxStoryLines);
   const std::size_t first = here.story_forgotten;
   const std::size_t last = first + all.size();
   if (folded.branch != here.view.id || folded.first != first || folded.last > last)
@@ -355,16 +393,16 @@ const std::vector<StoryLine>& Timeline::folded_story() const {
   return folded.fold.lines();
 }
 
-std::span<const DiskWork> Timeline::disk_work(std::size_t limit) const {
-  return newest_until(impl_->here().disk_work, event_count(), limit);
+Records<DiskWork> Timeline::disk_work(std::size_t limit) const {
+  return records_until(impl_->here().disk_work, event_count(), now_us()).newest(limit);
 }
 
-std::span<const VoteRejection> Timeline::vote_rejections(std::size_t limit) const {
-  return newest_until(impl_->here().rejections, event_count(), limit);
+Records<VoteRejection> Timeline::vote_rejections(std::size_t limit) const {
+  return records_until(impl_->here().rejections, event_count(), now_us()).newest(limit);
 }
 
 std::vector<TracedMessage> Timeline::messages(std::size_t limit, std::vector<TracedMessage> reuse) const {
-  return messages_until(impl_->here(), event_count(), limit, std::move(reuse));
+  return impl_->here().messages.until(event_count()).newest(limit, std::move(reuse));
 }
 
 }  // namespace raftarium::lab

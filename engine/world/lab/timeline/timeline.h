@@ -22,6 +22,7 @@
 #include "lab/timeline/kept_session.h"
 #include "lab/timeline/leader_changes.h"
 #include "lab/timeline/moments.h"
+#include "lab/timeline/resumable.h"
 #include "lab/timeline/trace.h"
 #include "sim/command.h"
 #include "sim/world.h"
@@ -29,8 +30,9 @@
 namespace raftarium::lab {
 
 class Run;
-struct BranchTree;     // branch.h
+struct Branch;         // branch.h
 struct TimedDecision;  // decisions.h
+struct LastStep;
 
 using BranchId = std::uint32_t;
 
@@ -44,6 +46,7 @@ struct BranchView {
   std::uint64_t end_event = 0;
   std::string name{};    // "main", or a description of its first action
   bool revised = false;  // it began with Timeline::revise(), so it shares nothing with its parent
+  friend bool operator==(const BranchView&, const BranchView&) = default;
 };
 
 struct BranchComparison {
@@ -76,7 +79,8 @@ struct Upcoming {
 // A timeline as a value: what was done on each branch, and the position. It is small: it has nothing that can be
 // simulated again.
 struct TimelineState {
-  std::shared_ptr<const BranchTree> tree;
+  std::shared_ptr<const Scenario> original;
+  std::vector<std::shared_ptr<const Branch>> branches;  // states share those that are equal
   BranchId branch = 0;
   std::uint64_t step = 0;
   sim::TimeUs time_us = 0;
@@ -84,17 +88,19 @@ struct TimelineState {
   const Scenario& scenario() const;  // of the current branch
   // Ignores the positions, and how far the branches were simulated.
   bool has_same_branches(const TimelineState& other) const;
+  sim::TimeUs simulated_us() const;  // in all branches, without what they share
+  std::size_t actions() const;       // in all journals
 };
 
 class Timeline {
  public:
   // REQUIRES: parse_scenario() returned the scenario.
   explicit Timeline(Scenario scenario);
-  explicit Timeline(const TimelineState& state);
-  // Not copyable, because a copy would refer to the same timeline.
   Timeline(Timeline&&) noexcept = default;
   Timeline& operator=(Timeline&&) noexcept = default;
 
+  // The same branches at the same position, but independent of these. It shares their records, so it is cheap.
+  Timeline copy() const;
   // A second position in the same branches, at the start of `branch`. Each sees the other's changes.
   // REQUIRES: the branch exists, and is not deleted while the cursor is on it.
   Timeline cursor(BranchId branch) const;
@@ -155,6 +161,10 @@ class Timeline {
   Upcoming next() const;
   // Gives up after `most_steps`. Returns whether it reached the time.
   bool run_until(sim::TimeUs time_us, std::uint64_t most_steps = raft::kNoLimit);
+  // The same without a limit. It begins at the nearest checkpoint.
+  Resumable<> run_until_in_parts(sim::TimeUs time_us);
+  // Goes to the last checkpoint before that time, if it lies ahead.
+  void skip_towards(sim::TimeUs time_us);
   // These go to any position. They never change a branch, but seeking past its end simulates further.
   void step_back();
   // Beyond the end, gives up if nothing happens for 10 s, and after an hour.
@@ -175,17 +185,17 @@ class Timeline {
 
   TimelineState state() const;
   // Returns to a state of any timeline. Only the branches that differ are played again. Other cursors become invalid.
-  void revert(const TimelineState& state);
+  // The timeline is of no use if this is left unfinished. The same holds for restore().
+  Resumable<> revert(TimelineState state);
 
   // The current branch up to the position, as a scenario that repeats it. It contains the digest of what happened and,
   // if `trail`, every event in words.
   Scenario recording(bool trail) const;
 
   // kept() returns all branches to be stored. restore() plays them again on an unused timeline of the same scenario.
-  // digest() tells whether the result is the same. It returns false once it has taken `most_steps` in all. The
-  // timeline is then good only for another restore() of the same branches, which continues.
+  // digest() tells whether the result is the same.
   KeptBranches kept() const;
-  bool restore(const KeptBranches& kept, std::uint64_t most_steps = raft::kNoLimit);
+  Resumable<> restore(KeptBranches kept);
 
   // Names are for people and have no other effect. Unknown branches are ignored.
   void rename_branch(BranchId branch, const std::string& name);
@@ -202,28 +212,28 @@ class Timeline {
   // The size of messages in flight in all checkpoints. Each branch has a limit.
   std::size_t bytes_in_flight() const;
   // The marks of the current branch up to its end, in order of time.
-  const std::vector<Mark>& marks() const;
+  const Records<Mark>& marks() const;
   // The same for its leaders.
   const std::vector<LeaderChange>& leader_changes() const;
   // The same for all leaders, including those of old terms, and for entries that left a log.
   const History& history() const;
-  // The newest lines, at most `limit`, of the current branch's story up to the position. They are valid until the
-  // timeline changes.
-  std::span<const StoryLine> story(std::size_t limit) const;
+  // The newest lines, at most `limit`, of the current branch's story up to the position.
+  Records<StoryLine> story(std::size_t limit) const;
   // The same for all stored lines, with repeated ones folded (narration_fold.h). Between calls, the newest
   // StoryFold::kReach lines may change.
   const std::vector<StoryLine>& folded_story() const;
   // The messages sent on the current branch up to the position, at most the newest `limit`. A message that ended later
   // counts as still in flight. The memory of `reuse` is used again.
   std::vector<TracedMessage> messages(std::size_t limit, std::vector<TracedMessage> reuse = {}) const;
-  // The newest changes of the disks, at most `limit`, on the current branch up to the position. They are valid until
-  // the timeline changes.
-  std::span<const DiskWork> disk_work(std::size_t limit) const;
+  // The newest changes of the disks, at most `limit`, on the current branch up to the position.
+  Records<DiskWork> disk_work(std::size_t limit) const;
   // The same for rejected votes.
-  std::span<const VoteRejection> vote_rejections(std::size_t limit) const;
+  Records<VoteRejection> vote_rejections(std::size_t limit) const;
   // The decisions of at least the last 1,000 steps up to the position, oldest first. They are valid until the timeline
   // changes. Cheap while playing forward.
   std::span<const TimedDecision> decisions() const;
+  // Plays the step before the position again. The worlds are valid until the next call. REQUIRES: is_at_event().
+  LastStep last_step() const;
   // The run at the position and the commands of its branch, for searches that play a copy.
   const Run& run() const;
   const Journal& journal() const;

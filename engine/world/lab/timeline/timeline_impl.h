@@ -3,11 +3,15 @@
 // Timeline include this.
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
+#include "base/encoding.h"
+#include "base/writing_systems.h"
 #include "lab/telling/narration_fold.h"
 #include "lab/timeline/branch.h"
 #include "lab/timeline/decisions.h"
+#include "lab/timeline/event_counter.h"
 #include "lab/timeline/leader_changes.h"
 #include "lab/timeline/run.h"
 #include "lab/timeline/timeline.h"
@@ -18,14 +22,14 @@ struct Timeline::Impl {
   static constexpr std::size_t kMaxCheckpoints = 64;
   // Steps between checkpoints. A revision is played in one go while the user waits, and may be replaced at once.
   static constexpr std::uint64_t kRevisionSpacing = 2048;
-  static constexpr std::size_t kMaxRecent = 8;
+  static constexpr std::size_t kMaxRecent = 12;
   static constexpr std::uint64_t kRecentSpacing = 2048;
   // Worlds share nearly all of their memory, except the messages in flight in each.
   static constexpr std::size_t kMaxBytesInFlight = 28U << 20U;
   static constexpr std::size_t kMaxRecentBytesInFlight = 4U << 20U;
+  static constexpr std::size_t kMaxNameLength = 100;
   static constexpr std::size_t kMaxStoryLines = 20'000;
   static constexpr std::size_t kMaxMarks = 20'000;
-  static constexpr std::size_t kMaxMessages = 50'000;
   static constexpr std::size_t kMaxDiskWork = 50'000;
   static constexpr std::size_t kMaxLogChanges = 4'000;
   static constexpr sim::TimeUs kLongestSilence = 10'000'000;
@@ -48,8 +52,15 @@ struct Timeline::Impl {
       prepare_history();
     }
     run.step(b.journal);
-    ++steps_taken;
     note();
+  }
+
+  template <class HasMore>
+  Resumable<> advance_while(HasMore has_more) {
+    for (EventCounter events(world()); has_more();) {
+      advance_one();
+      co_yield events.count(world());
+    }
   }
 
   // Call this before a step that may be new on its branch.
@@ -62,7 +73,7 @@ struct Timeline::Impl {
   void catch_up() {
     const Position position{world().steps(), world().now_us()};
     edition = here().edition;
-    seek_step(position);
+    seek_step(position).finish();
   }
 
   // Adds a branch that plays `scenario` from the beginning, and goes there.
@@ -76,13 +87,13 @@ struct Timeline::Impl {
   }
 
   // Makes `outline` the current branch, and plays it as far as it was simulated.
-  void replay(Branch outline) {
+  Resumable<> replay(const Branch& outline) {
     const Position end{outline.end_step, outline.view.end_us};
-    Branch fresh = filled_in(std::move(outline), *tree, kMaxMessages);
+    Branch fresh = filled_in(outline, *tree);
     fresh.edition = edition = here().edition + 1;
     set_aside(std::exchange(here(), std::move(fresh)), *tree);
     forget_caches();
-    seek_step(end);
+    co_await seek_step(end);
     here().view.end_us = end.time_us;
   }
 
@@ -91,7 +102,7 @@ struct Timeline::Impl {
     written_to.reset();
     folded = {};
     observed.reset();
-    behind.reset();
+    behind = before_last = in_last = ahead = {};
   }
 
   // Records the last step if it is new on this branch.
@@ -111,17 +122,14 @@ struct Timeline::Impl {
       note_leader(world(), b.leaders);
       writer.note(world(), b.history);
       written_to = {branch, world().moments()};
-      forget_oldest(b.history.log_changes, kMaxLogChanges);
-      trace(world(), b.messages);
+      b.messages.note(world());
       trace_disks(world(), b.disk_work);
       trace_rejections(world(), b.rejections);
-      const std::size_t told = b.story.size();
-      forget_oldest(b.story, kMaxStoryLines);
-      b.story_forgotten += told - b.story.size();
-      forget_oldest(b.messages, kMaxMessages);
-      forget_oldest(b.disk_work, kMaxDiskWork);
-      forget_oldest(b.rejections, kMaxMarks);
-      forget_oldest(b.marks, kMaxMarks);
+      b.story_forgotten += b.story.forget_oldest(kMaxStoryLines);
+      b.history.log_changes.forget_oldest(kMaxLogChanges);
+      b.disk_work.forget_oldest(kMaxDiskWork);
+      b.rejections.forget_oldest(kMaxMarks);
+      b.marks.forget_oldest(kMaxMarks);
     }
     note_waits(run.story_since_moment());
     if (world().steps() - b.checkpoints.back()->world().steps() >= b.spacing) {
@@ -135,9 +143,14 @@ struct Timeline::Impl {
   // Undo, a step back and a new branch mostly begin near the end or near an action, however far apart the regular
   // checkpoints are.
   void note_recent(Branch& b) const {
-    const bool precedes_action = !b.recent.empty() && !b.journal.empty() &&
-                                 b.journal.back().step >= b.recent.back()->world().steps();
-    if (!b.recent.empty() && !precedes_action) b.recent.pop_back();
+    if (b.recent.size() >= 2) {
+      const auto older = b.recent.end() - 2;
+      const auto next_action = std::partition_point(
+          b.journal.begin(), b.journal.end(),
+          [&](const JournalItem& item) { return item.step < (*older)->world().steps(); });
+      if (next_action == b.journal.end() || next_action->step >= b.recent.back()->world().steps())
+        b.recent.erase(older);
+    }
     b.recent.push_back(std::make_shared<const Run>(run));
     while (b.recent.size() > kMaxRecent || in_flight_of(b.recent) > kMaxRecentBytesInFlight)
       b.recent.erase(b.recent.begin());
@@ -145,7 +158,7 @@ struct Timeline::Impl {
 
   // Records the waits that are new on this branch. They are recorded as they come due, because no event may follow.
   void note_waits(const std::vector<StoryLine>& waits) {
-    std::vector<StoryLine>& story = here().story;
+    Records<StoryLine>& story = here().story;
     for (const StoryLine& line : waits) {
       if (story.empty() || story.back().time_us < line.time_us) story.push_back(line);
     }
@@ -153,10 +166,10 @@ struct Timeline::Impl {
 
   // Drops the waits that an action between two steps has overtaken.
   void forget_later_waits() {
-    while (!here().story.empty() && here().story.back().time_us > world().now_us()) {
-      here().story.pop_back();
-      folded = {};
-    }
+    Records<StoryLine>& story = here().story;
+    if (story.empty() || story.back().time_us <= world().now_us()) return;
+    story = records_until(story, world().moments(), world().now_us());
+    folded = {};
   }
 
   // Limits memory: removes every other checkpoint and doubles the distance between new ones.
@@ -178,6 +191,14 @@ struct Timeline::Impl {
   // Unlike Run::has_due(), this goes beyond the end of a recording.
   bool has_step_by(sim::TimeUs time_us) const { return run.next_due_us(here().journal) <= time_us; }
 
+  // Goes forward to before the first step of that time. Stays if the clock is there already.
+  Resumable<> begin_instant(sim::TimeUs time_us) {
+    if (time_us <= world().now_us()) co_return;
+    co_await advance_while([this, time_us] { return has_step_by(time_us - 1); });
+    arrive(time_us);
+    while (run.is_before(sim::Place{}, here().journal)) advance_one();
+  }
+
   void arrive(sim::TimeUs time_us) {
     has_arrived = true;
     run.advance_to(time_us);
@@ -192,17 +213,23 @@ struct Timeline::Impl {
     edition = here().edition;
   }
 
-  void seek_step(Position position) {
+  // The same, but only if that saves steps on the way forward.
+  template <class Before>
+  void skip_ahead(const Before& before) {
+    if (last_checkpoint(here(), before)->world().steps() > world().steps()) load(before);
+  }
+
+  Resumable<> seek_step(Position position) {
     load([&](const sim::World& w) { return w.steps() <= position.step && w.now_us() <= position.time_us; });
-    while (world().steps() < position.step) advance_one();
+    co_await advance_while([this, step = position.step] { return world().steps() < step; });
     run.advance_to(position.time_us);
   }
 
   void seek_event(std::uint64_t event) {
     has_arrived = false;
-    if (event < world().moments() || event == 0) {
-      load([&](const sim::World& w) { return w.moments() < event; });
-    }
+    const auto is_earlier = [&](const sim::World& w) { return w.moments() < event; };
+    if (event < world().moments() || event == 0) load(is_earlier);
+    skip_ahead(is_earlier);
     sim::TimeUs heard_us = world().now_us();
     while (world().moments() < event && (world().steps() < here().end_step || may_come(heard_us))) {
       const std::uint64_t before = world().moments();
@@ -219,20 +246,22 @@ struct Timeline::Impl {
   void seek_time(sim::TimeUs time_us) {
     time_us = std::max<sim::TimeUs>(time_us, 0);
     if (time_us < world().now_us()) load([&](const sim::World& w) { return w.now_us() <= time_us; });
+    skip_ahead([&](const sim::World& w) { return w.now_us() < time_us; });
     run_until(time_us);
   }
 
   // The world has just executed `item` in the past of this branch, which starts a new branch.
   void fork(const JournalItem& item, std::uint64_t moments_before) {
     const Branch& parent = here();
-    Branch child = past_of(parent, item, moments_before, kMaxMessages);
-    child.view = {static_cast<BranchId>(branches.size()),
-                  parent.view.id,
-                  item.time_us,
-                  moments_before,
-                  item.time_us,
-                  moments_before,
-                  describe_last(run.world(), item.command)};
+    Branch child = past_of(parent, item, moments_before);
+    child.view = {
+        static_cast<BranchId>(branches.size()),
+        parent.view.id,
+        item.time_us,
+        moments_before,
+        item.time_us,
+        moments_before,
+        std::string(base::first_characters(describe_last(world(), item.command), kMaxNameLength))};
     branch = child.view.id;
     branches.push_back(std::move(child));
   }
@@ -247,18 +276,12 @@ struct Timeline::Impl {
     return shared;
   }
 
-  void load_before(const JournalItem& item) {
-    load([&](const sim::World& w) { return w.steps() <= item.step && w.now_us() <= item.time_us; });
-  }
-
-  // Plays up to the action `first`, and creates a child of the current branch that begins with it. Pauses after
-  // `most_steps`. REQUIRES: the position is not after that action.
-  bool fork_again(const JournalItem& first, std::uint64_t most_steps) {
-    for (; world().steps() < first.step && has_step_by(first.time_us); advance_one()) {
-      if (most_steps-- == 0) return false;
-    }
+  // Plays up to the action `first`, and creates a child of the current branch that begins with it.
+  Resumable<> fork_again(const JournalItem& first) {
+    load([&](const sim::World& w) { return w.steps() <= first.step && w.now_us() <= first.time_us; });
+    co_await advance_while(
+        [this, &first] { return world().steps() < first.step && has_step_by(first.time_us); });
     fork(first, world().moments());
-    return true;
   }
 
   std::shared_ptr<BranchTree> tree;
@@ -266,15 +289,7 @@ struct Timeline::Impl {
   BranchId branch = 0;
   Run run;
   std::uint64_t edition = here().edition;  // of the scenario in `run`
-  std::uint64_t steps_taken = 0;           // on any branch, also again
   bool has_arrived = false;                // at a time, since the last step
-  // Where restore() continues. The branch after the last one stands for the way to the stored position.
-  struct Restoring {
-    enum class Stage : std::uint8_t { Begin, Fork, Play };
-    std::size_t branch = 0;
-    Stage stage = Stage::Begin;
-  };
-  Restoring restoring;
   HistoryWriter writer;
   std::optional<std::pair<BranchId, std::uint64_t>> written_to;  // branch and event that `writer` saw last
   // The lines from `first` to `last` of that branch, folded for folded_story().
@@ -292,9 +307,25 @@ struct Timeline::Impl {
     DecisionLog log{};
   };
   std::optional<Observed> observed;
-  // Where run_at() has stopped. In a long run, the next event is much nearer to it than to a checkpoint.
-  std::optional<Run> behind;
-  std::pair<BranchId, std::uint64_t> behind_on;  // the branch and its edition
+  // A run near the position. Under load, some steps cost much less than a copy, let alone a start at a checkpoint.
+  struct Follower {
+    std::optional<Run> run;
+    std::tuple<BranchId, std::uint64_t, std::size_t>
+        on;  // the branch, its edition, and the actions that matter
+  };
+  Follower behind;       // for run_at()
+  Follower before_last;  // these two for last_step()
+  Follower in_last;
+  Follower ahead;  // for next()
+
+  // Returns the follower's run, after a new start at `start` if it is of another branch or `is_near` denies it.
+  template <class IsNear>
+  Run& resume(Follower& follower, const Run& start, const IsNear& is_near) {
+    const std::tuple on(branch, here().edition, &follower == &ahead ? here().journal.size() : 0);
+    if (std::exchange(follower.on, on) != on || !follower.run || !is_near(follower.run->world()))
+      follower.run.emplace(start).stop_telling();
+    return *follower.run;
+  }
 };
 
 }  // namespace raftarium::lab

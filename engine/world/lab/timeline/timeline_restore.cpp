@@ -27,46 +27,31 @@ KeptBranches Timeline::kept() const {
   return kept;
 }
 
-bool Timeline::restore(const KeptBranches& kept, std::uint64_t most_steps) {
+Resumable<> Timeline::restore(KeptBranches kept) {
   Impl& i = *impl_;
-  const auto steps_left = [&] { return most_steps - std::min(most_steps, i.steps_taken); };
-  using Stage = Impl::Restoring::Stage;
-  Impl::Restoring& at = i.restoring;
-  for (; at.branch < kept.all.size(); at = {at.branch + 1, Stage::Begin}) {
-    const KeptBranches::Branch& branch = kept.all[at.branch];
-    const bool forks = at.branch > 0 && !branch.scenario;
-    if (at.stage == Stage::Begin) {
-      if (at.branch > 0) i.branch = static_cast<BranchId>(branch.parent);
-      if (at.branch > 0 && branch.scenario) i.begin_revision(*branch.scenario, i.branch);
-      if (forks) i.load_before(branch.acts.front());
-      at.stage = Stage::Fork;
+  for (const KeptBranches::Branch& branch : kept.all) {
+    if (&branch != &kept.all.front()) {
+      i.branch = static_cast<BranchId>(branch.parent);
+      if (branch.scenario) i.begin_revision(*branch.scenario, i.branch);
+      if (!branch.scenario) co_await i.fork_again(branch.acts.front());
     }
-    if (at.stage == Stage::Fork) {
-      if (forks && !i.fork_again(branch.acts.front(), steps_left())) return false;
-      i.here().view.name = branch.name;
-      Journal& journal = i.here().journal;
-      journal.insert(journal.end(), branch.acts.begin(), branch.acts.end());
-      i.load([](const sim::World&) { return true; });
-      at.stage = Stage::Play;
-    }
-    while (event_count() < branch.end_event && i.has_step_by(branch.end_us)) {
-      if (steps_left() == 0) return false;
-      i.advance_one();
-    }
-    if (now_us() < branch.end_us && !seek_place(branch.end_us, sim::Place{}, steps_left())) return false;
+    i.here().view.name = branch.name;
+    i.here().journal.insert(i.here().journal.end(), branch.acts.begin(), branch.acts.end());
+    i.load([](const sim::World&) { return true; });
+    co_await i.advance_while(
+        [&i, &branch] { return i.world().moments() < branch.end_event && i.has_step_by(branch.end_us); });
+    co_await i.begin_instant(branch.end_us);
   }
-  if (std::exchange(at.stage, Stage::Play) == Stage::Begin) {
-    i.branch = static_cast<BranchId>(kept.at);
-    const std::uint64_t event = std::min(kept.event, i.here().view.end_event);
-    i.load([&](const sim::World& w) { return w.moments() < event; });
-    i.seek_event(event);
-  }
-  if (now_us() < kept.time_us && !seek_place(kept.time_us, sim::Place{}, steps_left())) return false;
+  i.branch = static_cast<BranchId>(kept.at);
+  const std::uint64_t event = std::min(kept.event, i.here().view.end_event);
+  i.load([&](const sim::World& w) { return w.moments() < event; });
+  i.has_arrived = false;
+  co_await i.advance_while([&i, event] { return i.world().moments() < event; });
+  co_await i.begin_instant(kept.time_us);
   // Finish the instant, unless the position was before one of its events.
   Run rest = i.run;
   rest.run_until(now_us(), journal());
   if (rest.world().moments() == event_count()) i.run_until(now_us());
-  return true;
 }
 
 }  // namespace raftarium::lab

@@ -13,30 +13,54 @@ std::uint64_t bytes_of(const raft::Message& message) {
 
 }  // namespace
 
-void trace(const sim::World& world, std::vector<TracedMessage>& messages) {
+void MessageTrace::note(const sim::World& world) {
+  constexpr std::size_t kMaxMessages = 50'000;
   using Kind = sim::Event::Kind;
   for (const sim::Event& event : world.events()) {
     if (event.kind == Kind::Sent) {
       const auto flight = world.flights().find(event.message_id);
       const raft::Term term = flight == world.flights().end() ? event.term : flight->second.message.term;
       const std::uint64_t bytes = flight == world.flights().end() ? 0 : bytes_of(flight->second.message);
-      messages.push_back({event.message_id, event.message_type, event.node, event.peer, term,
-                          event.message_index, event.message_entries, bytes, event.message_reject,
-                          event.time_us, world.moments(), -1, 0, false, event.message_heartbeat});
-      continue;
+      sent_.push_back({event.message_id, event.message_type, event.node, event.peer, term,
+                       event.message_index, event.message_entries, bytes, event.message_reject,
+                       event.time_us, world.moments(), -1, 0, false, event.message_heartbeat});
+    } else if (event.kind == Kind::Delivered || event.kind == Kind::Lost) {
+      ends_.push_back({event.message_id, event.time_us, world.moments(), event.kind == Kind::Lost});
     }
-    if (event.kind != Kind::Delivered && event.kind != Kind::Lost) continue;
-    const auto message =
-        std::lower_bound(messages.begin(), messages.end(), event.message_id,
-                         [](const TracedMessage& traced, std::uint64_t id) { return traced.id < id; });
-    if (message == messages.end() || message->id != event.message_id) continue;
-    message->ended_us = event.time_us;
-    message->ended_event = world.moments();
-    message->lost = event.kind == Kind::Lost;
   }
+  sent_.forget_oldest(kMaxMessages);
+  ends_.forget_oldest(2 * kMaxMessages);
 }
 
-void trace_disks(const sim::World& world, std::vector<DiskWork>& work) {
+MessageTrace MessageTrace::until(std::uint64_t event) const {
+  MessageTrace past;
+  past.sent_ = sent_.take_while([&](const TracedMessage& message) { return message.sent_event <= event; });
+  past.ends_ = ends_.take_while([&](const End& end) { return end.event <= event; });
+  return past;
+}
+
+std::vector<TracedMessage> MessageTrace::newest(std::size_t limit, std::vector<TracedMessage> reuse) const {
+  const Records<TracedMessage> sent = sent_.newest(limit);
+  reuse.assign(sent.begin(), sent.end());
+  if (reuse.empty()) return reuse;
+  const auto is_earlier = [&](const End& end) { return end.event < reuse.front().sent_event; };
+  for (auto end = std::partition_point(ends_.begin(), ends_.end(), is_earlier); end != ends_.end(); ++end) {
+    // Ids mostly have no gaps.
+    const std::uint64_t place = end->id - reuse.front().id;
+    const auto message =
+        place < reuse.size() && reuse[static_cast<std::size_t>(place)].id == end->id
+            ? reuse.begin() + static_cast<std::ptrdiff_t>(place)
+            : std::partition_point(reuse.begin(), reuse.end(),
+                                   [&](const TracedMessage& one) { return one.id < end->id; });
+    if (message == reuse.end() || message->id != end->id) continue;
+    message->ended_us = end->time_us;
+    message->ended_event = end->event;
+    message->lost = end->is_lost;
+  }
+  return reuse;
+}
+
+void trace_disks(const sim::World& world, Records<DiskWork>& work) {
   DiskWork now{world.now_us(), world.moments(), 0, 0, 0};
   for (const raft::NodeId node : world.members()) {
     const storage::MemoryDisk* disk = world.disk(node);
@@ -49,7 +73,7 @@ void trace_disks(const sim::World& world, std::vector<DiskWork>& work) {
   if (!same) work.push_back(now);
 }
 
-void trace_rejections(const sim::World& world, std::vector<VoteRejection>& rejections) {
+void trace_rejections(const sim::World& world, Records<VoteRejection>& rejections) {
   for (const sim::Event& event : world.events()) {
     if (event.kind == sim::Event::Kind::Raft && event.raft.kind == raft::Event::Kind::VoteRefused)
       rejections.push_back(

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "lab/timeline/records.h"
 #include "raft/types.h"
 #include "sim/world.h"
 
@@ -46,11 +47,31 @@ struct VoteRejection {
   raft::Refusal reason = raft::Refusal::None;
 };
 
-// Adds the messages that the last step of `world` sent, and updates those that ended. They are sorted by id.
-void trace(const sim::World& world, std::vector<TracedMessage>& messages);
+class MessageTrace {
+ public:
+  // Adds the messages that the last step of `world` sent, and notes those that ended.
+  void note(const sim::World& world);
+  // As it was just after that event.
+  MessageTrace until(std::uint64_t event) const;
+  // Sorted by id, and without their ends.
+  const Records<TracedMessage>& sent() const { return sent_; }
+  // At most `limit`, with their ends. The memory of `reuse` is used again.
+  std::vector<TracedMessage> newest(std::size_t limit, std::vector<TracedMessage> reuse) const;
+
+ private:
+  struct End {
+    std::uint64_t id = 0;
+    sim::TimeUs time_us = 0;
+    std::uint64_t event = 0;
+    bool is_lost = false;
+  };
+  Records<TracedMessage> sent_;
+  Records<End> ends_;
+};
+
 // Adds the disks' totals if the last step changed them.
-void trace_disks(const sim::World& world, std::vector<DiskWork>& work);
+void trace_disks(const sim::World& world, Records<DiskWork>& work);
 // Adds the vote rejections of the last step.
-void trace_rejections(const sim::World& world, std::vector<VoteRejection>& rejections);
+void trace_rejections(const sim::World& world, Records<VoteRejection>& rejections);
 
 }  // namespace raftarium::lab
