@@ -114,8 +114,8 @@ function busyLink(seconds) {
 // Follows the link, and calls `meanwhile` in the page as soon as that says that it is busy with it.
 const whileOpening = (lab, link, meanwhile) => lab.page.evaluate(`new Promise((resolve) => {
   const look = () => {
-    const { notice, scenario } = raftarium.frame().view;
-    if (/^Opening/.test(notice)) resolve(((${meanwhile})(), scenario));
+    const { scenario } = raftarium.frame().view;
+    if (raftarium.regions()['opening.progress']) resolve(((${meanwhile})(), scenario));
     else setTimeout(look);
   };
   location.hash = ${JSON.stringify(link)};
@@ -126,7 +126,7 @@ test('the page responds while a long link opens, and Back ends that', async ({ o
   const [long, tooLong] = [busyLink(10), busyLink(600)];
   const lab = await open('?scenario=split_brain&paused');
   assert.equal(await whileOpening(lab, tooLong, () => history.back()), 'split_brain');
-  await lab.until('the notice has gone', ({ view }) => view.notice === '');
+  await lab.until('the stage is back', ({ regions }) => !regions['opening.progress']);
   assert.equal((await lab.view()).scenario, 'split_brain');
 
   await paste(lab, lab.origin + tooLong);
@@ -174,8 +174,9 @@ test('a link that replaces another while the page is loading is the one that ope
   const [short, tooLong] = [busyLink(1), busyLink(600)];
   const lab = await open('?scenario=split_brain&paused');
   await lab.page.goto(lab.origin + tooLong);
-  await lab.page.waitForFunction(() => window.raftarium?.frame().regions['opening.progress']);
+  await lab.page.waitForFunction(() => performance.getEntriesByName('raftarium:ready').length > 0);
   await lab.page.goto(lab.origin + short);
+  await lab.ready();
   await lab.until('it is open', ({ frame, regions }) => frame?.title === 'Busy' && !regions['opening.progress']);
   const { title, time_us } = await lab.frame();
   assert.deepEqual([title, time_us], ['Busy', 1_000_000]);

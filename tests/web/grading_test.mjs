@@ -32,7 +32,7 @@ test('a roster and an archive become a table', async ({ open, picture }) => {
   assert.match(await saved(page, '#grading-save'), /"Lovelace, Ada",8813,0012002,[^,]*,CS 440-01,3,/);
   await page.fill('#grading-points', '2.5');
   await page.press('#grading-points', 'Enter');
-  await page.waitForSelector('#grading-table >> text=2.50');
+  await page.waitForSelector('#grading-told >> text=has the grades: 2.50');
 
   await page.fill('#grading-set', '?set=longest_lgo');
   await page.press('#grading-set', 'Enter');

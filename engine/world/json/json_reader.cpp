@@ -180,7 +180,9 @@ class TreeBuilder {
     if (peek() != '"')
       return unexpected(is_object && field_ == nullptr ? "a name in double quotes"
                                                        : "a value, such as 5, true or \"a string\"");
-    if (stop >= text_.size() || text_[stop] == '\n' || text_[stop] == '\r')
+    if (stop >= text_.size())
+      return fail(at_, "this string is never closed: expected a quote (\"), got the end of the text");
+    if (text_[stop] == '\n' || text_[stop] == '\r')
       return fail(at_, "this string is never closed: expected a quote (\") before the end of the line");
     if (static_cast<unsigned char>(text_[stop]) < ' ')
       return fail(stop,
@@ -194,6 +196,8 @@ class TreeBuilder {
   bool unexpected(const std::string& expected) {
     constexpr std::u32string_view kOtherQuotes = U"'`‘’“”„«»";
     const std::string_view rest = text_.substr(at_);
+    if (rest.empty() && field_ != nullptr)
+      return fail(at_, "expected " + expected + ", got the end of the text");
     if (rest.empty() && !open_.empty()) {
       const Container& container = open_.back();
       return fail(container.begin, container.value->is_object()

@@ -8,14 +8,12 @@
 #include <string>
 #include <vector>
 
+#include "raft/rules.h"
 #include "tables/table.h"
 
 namespace raftarium::tables {
 
-// Whether a voter whose log ends with `voter` may vote for a candidate whose log ends with `candidate`.
-inline bool is_up_to_date(raft::EntryId candidate, raft::EntryId voter) {
-  return candidate.term != voter.term ? candidate.term > voter.term : candidate.index >= voter.index;
-}
+inline constexpr auto& is_up_to_date = raft::Rules::is_up_to_date;
 
 // The rows that are certain to vote for this one, including itself. REQUIRES: it runs, and its log is known.
 std::bitset<kMaxServers> voters_for(const Table& table, std::size_t candidate);

@@ -62,6 +62,8 @@ TEST_CASE("invalid JSON is reported with its position, the text found and the te
       {"Look: {}", R"(a.json:1:1: expected JSON, which begins with "{", got "Look")"},
       {"{}\nThanks", "a.json:2:1: expected the end of the text, got \"Thanks\""},
       {"{\n \"a\": [1, 2\n}", R"(a.json:3:1: expected "," or "]", got "}")"},
+      {"{\n\"a\"", R"(a.json:2:4: expected ":", got the end of the text)"},
+      {"[\"x", "a.json:1:2: this string is never closed: expected a quote (\"), got the end of the text"},
       {"[1, 2", "a.json:1:1: this \"[\" is never closed: expected \"]\""},
       {"{\"a\": \"x\n}",
        "a.json:1:7: this string is never closed: expected a quote (\") before the end of the line"},

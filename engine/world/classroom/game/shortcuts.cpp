@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "raft/rules.h"
+
 namespace raftarium::classroom {
 
 namespace {
@@ -33,9 +35,8 @@ void vote_by_length(const Turn& turn, sim::Choice& choice) {
 
 void vote_twice(const Turn& turn, sim::Choice& choice) {
   const raft::Status& mine = turn.before;
-  const bool is_up_to_date =
-      turn.message.log_term > mine.last_term ||
-      (turn.message.log_term == mine.last_term && turn.message.index >= mine.last_index);
+  const bool is_up_to_date = raft::Rules::is_up_to_date({turn.message.log_term, turn.message.index},
+                                                        {mine.last_term, mine.last_index});
   if (is_in(turn, Situation::VoteTaken) && is_up_to_date) choice.accepts = 1;
 }
 

@@ -8,6 +8,7 @@
 #include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 #include "lab/telling/rules.h"
+#include "raft/rules.h"
 #include "sim/quorum.h"
 
 namespace raftarium::lab {
@@ -45,9 +46,9 @@ Line about_missing_majority(const sim::World& world) {
 
 bool has_newer_log(const raft::RawNode& voter, const raft::RawNode& candidate) {
   const auto end_of = [](const raft::RawNode& core) {
-    return std::pair(core.term_of(core.last_index()).term, core.last_index());
+    return raft::EntryId{core.term_of(core.last_index()).term, core.last_index()};
   };
-  return end_of(voter) > end_of(candidate);
+  return !raft::Rules::is_up_to_date(end_of(candidate), end_of(voter));
 }
 
 // Returns nullopt while a candidate of this term can still win. A voter counts against one only once it is in the term.
