@@ -224,6 +224,34 @@ TEST_SUITE("the student's record") {
     }
   }
 
+  TEST_CASE("a correction to an ID that has work takes nothing from the other student") {
+    const std::vector<classroom::AssignedRound> rounds = classroom::turns_of(classroom::kStoryTask);
+    StudentDevice device;
+    device.store["student"] = "alice";
+    Asker student(link_to_turn(rounds[0], true), {1280, 800}, device.host());
+    play(student, solution_of(rounds[0]));
+    press(student, cmd::SetStudent{"bob"});
+    student.go(link_to_turn(rounds[1], true));
+    play(student, solution_of(rounds[1]));
+    press(student, cmd::SetStudent{"alice"});
+    press(student, cmd::CorrectStudent{});
+    press(student, cmd::SetStudent{"bob"});
+    EXPECT(points_in_grading(device, student) == 1U);
+  }
+
+  TEST_CASE("a link's moves earn nothing by a switch alone") {
+    const lab::Answer& board = *classroom::find_answer("invent-attack").answer;
+    for (const std::string more : {"", "&solver=reader"}) {
+      StudentDevice device;
+      Asker reader(
+          "?answer=invent-attack&moves=" + lab::to_link(board.run->puzzle->switches.front().attack) + more,
+          {1280, 800}, device.host());
+      reader.push("switch.2");
+      EXPECT(reader.card().title.starts_with(more.empty() ? "This breaks it in " : "You broke it in "));
+      EXPECT(records_in(device).empty());
+    }
+  }
+
   TEST_CASE("the gallery and the history offer a student's exercise only to that student") {
     StudentDevice device;
     device.store["student"] = "ada";

@@ -177,6 +177,18 @@ TEST_SUITE("the open board on the screen") {
     EXPECT(stranger.view("answer") == "invent-copies");
   }
 
+  TEST_CASE("moves after an earlier win return with the rule, and with Undo") {
+    const std::string moves = "isolate.S1-put.S1-timeout.S2-put.S2-crash.S3";
+    for (const bool undoes : {false, true}) {
+      BoardPlayer reader("?answer=invent-attack&moves=" + moves);
+      reader.flip(2);
+      EXPECT(reader.card().puzzle->made.size() == 3);
+      undoes ? reader.push("card.back") : reader.flip(2);
+      reader.watch_moves();
+      EXPECT(lab::to_link(reader.card().puzzle->made) == moves);
+    }
+  }
+
   TEST_CASE("the ending has one button to share, and one next step") {
     BoardPlayer reader("?answer=invent-done", {1280, 800}, "answer:invent-copies");
     reader.push("card.hint");

@@ -138,7 +138,8 @@ class AnswerActivity final : public StepPlayer {
 
   // Of a round. They are not part of its position.
   std::size_t highlighted_ = 0;                       // index in PlayedAnswer::options()
-  std::optional<classroom::AnswerPosition> cleared_;  // before its moves were last taken away all at once
+  std::optional<classroom::AnswerPosition> cleared_;  // before several moves were last taken away at once
+  bool has_moved_ = false;                            // otherwise all moves came with a link
   std::size_t hints_seen_ = 0;
   double unread_s_ = 0;      // of the present caption
   bool is_holding_ = false;  // that caption, until the reader presses Play again

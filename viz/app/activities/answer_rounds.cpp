@@ -66,18 +66,21 @@ void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves,
 
 lab::Resumable<> AnswerActivity::play_moves(classroom::AnswerPosition to, std::size_t shown_from) {
   const bool adds_moves = is_open_board() && played_->attack->leads_to(*to.moves, to.off);
+  const std::size_t wanted = to.moves->size();
   auto playing = classroom::play_answer_in_parts(*card_.answer, std::move(to), &*played_->attack);
   auto played = co_await playing;
   if (!played) co_return bench().say(played.error().message, true);
   classroom::AnswerPosition& position = played->position;
   const classroom::Attack& attack = *played->attack;
   position.hint.reset();
+  if (is_open_board() && attack.moves.size() < wanted) cleared_ = this->position();  // it has won earlier
   if (shown_from < attack.moves.size()) position.step = attack.first_steps[shown_from];
   // An attack that has won stays the reader's while it is played against the whole protocol.
   const bool is_whole = is_open_board() && !position.off;
   if (is_whole ? position.moves != this->position().moves : position.solver != Solver::ShowMe)
-    position.solver = attack.wins ? Solver::Reader : Solver::Unknown;
-  if (position.solver == Solver::Reader && attack.wins && card_.is_built_in()) {
+    position.solver =
+        attack.wins && (has_moved_ || position.solver == Solver::Reader) ? Solver::Reader : Solver::Unknown;
+  if (position.solver == Solver::Reader && attack.wins && has_moved_ && card_.is_built_in()) {
     const lab::BoardSwitch* off = played->switched_off();
     work_.note_followed(off != nullptr ? classroom::key_of_broken_rule(*off)
                                        : classroom::key_of_own_attack(*card_.answer));
@@ -110,7 +113,7 @@ lab::Resumable<> AnswerActivity::play_solution() {
 void AnswerActivity::flip_switch(std::size_t number) {
   if (number >= played_->puzzle().switches.size()) return;
   classroom::AnswerPosition to = position();
-  lab::Moves moves = played_->attack->moves;
+  lab::Moves moves = cleared_ && played_->attack->wins ? *cleared_->moves : played_->attack->moves;
   const bool has_won = played_->attack->wins;
   const bool switches_on = to.off == number;
   to.off = switches_on ? std::nullopt : std::optional(number);
@@ -180,7 +183,7 @@ bool AnswerActivity::back_in_round() {
   if (scene() == RoundScene::Question && to.first) {
     to.first.reset();
     go(std::move(to), Arrival::AtOnce);
-  } else if (cleared_ && scene() == RoundScene::AwaitsMove) {
+  } else if (cleared_ && (scene() == RoundScene::AwaitsMove || scene() == RoundScene::Broken)) {
     go(*std::exchange(cleared_, std::nullopt), Arrival::AtOnce);
   } else if ((is_in_puzzle(*scene()) || has_won()) && !to.moves->empty()) {
     lab::Moves moves = played_->moves_so_far();
@@ -264,6 +267,7 @@ bool AnswerActivity::takes_command(const sim::Command& command) {
           true);
       return true;
     }
+    has_moved_ = true;
     go_to_moves(position(), moves, moves.size() - 1);
   } else {
     bench().say(awaits_move ? "That is no move in this turn. Click a server to see its moves."

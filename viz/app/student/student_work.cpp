@@ -73,7 +73,8 @@ void StudentWork::show_record() {
   show_rounds();
 }
 
-// The work leaves the other record, so that the next student at this computer does not get it too.
+// The work leaves the other record, so that the next student at this computer does not get it too. Two records with
+// work may be those of two students, and could not be parted again, so the work of an ID is then only copied.
 void StudentWork::take_over(const std::string& from) {
   if (student_.empty() || from == student_) return catch_up();
   StudentRecord left = store_.load(from);
@@ -86,8 +87,9 @@ void StudentWork::take_over(const std::string& from) {
     return true;
   });
   if (taken.is_empty()) return catch_up();
+  const bool is_moved = from.empty() || store_.load(student_).is_empty();
   record(event::TookOver{std::move(taken)});
-  store_.save(from, left);
+  if (is_moved) store_.save(from, left);
 }
 
 void StudentWork::set_student(const std::string& id) {

@@ -77,7 +77,7 @@ Says says_of(const Chrome& chrome, const WorkCount& tally) {
     const bool has_only_turns =
         tally.turns > 0 && tally.open.empty() && tally.solved.empty() && tally.late.empty();
     says.before.emplace_back(
-        has_only_turns ? "The turns that you have won so far count for this ID. Nothing is uploaded."
+        has_only_turns ? "Turns that were won without an ID count for this one. Nothing is uploaded."
                        : text::kMadeFromId);
     if (!tally.solved.empty()) says.after.emplace_back(text::kSolvedByNobody);
     return says;
