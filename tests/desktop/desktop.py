@@ -124,7 +124,8 @@ def the_wheel_enlarges_and_shift_with_a_drag_moves(desktop):
 def files_are_saved(desktop):
     def saved(word, name):
         desktop.click("share")
-        desktop.click(f"share.{word}")
+        desktop.click("share.exports")
+        desktop.click(f"exports.{word}")
         path = desktop.folder / name
         told = f"Saved {path.resolve()}"
         desktop.until(f"{name} is told of", lambda s: s["view"]["notice"].split(". It has only this")[0] == told)

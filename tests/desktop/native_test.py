@@ -105,7 +105,8 @@ def recent(desktop):
 
 def export(desktop, word):
     desktop.click("share")
-    click_for_dialog(desktop, f"share.{word}")
+    desktop.click("share.exports")
+    click_for_dialog(desktop, f"exports.{word}")
 
 
 # --- the portal's dialogs ------------------------------------------------------------------------------------------

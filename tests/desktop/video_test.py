@@ -54,6 +54,21 @@ def difference(*images):
     return float(magick(*images, "-compose", "difference", "-composite", "-format", "%[fx:mean]", "info:"))
 
 
+def test_a_replay_has_its_range_automatic_speed_and_captions(studio, programs):
+    recording = studio.folder / "run.json"
+    recording.write_text(json.dumps({
+        "raftarium": 8, "title": "Run", "duration": "5s", "cluster": {"members": 3},
+        "actions": [{"at": "900ms", "do": "crash", "node": "S2"}], "recording": {"at": "901ms", "digest": "0" * 16}}))
+    run = subprocess.check_output([programs / "raftarium-cli", "share", recording], text=True).strip()
+
+    def video(*words):
+        return studio.make("a.gif", *words, "--size", "400x240", "--rate", 2).read_bytes()
+
+    replay, span = f"?replay=Crash&from=899000{run}", ("--from", "899ms", "--to", "901ms")
+    assert video(replay) == video(run, *span, "--speed", "auto", "--captions")
+    assert video(replay, "--speed", 0.2, "--captions=false") == video(run, *span)
+
+
 def test_a_link_names_the_step_of_a_lesson(studio):
     third = studio.texts(ROOT / "assets/lessons/elections.md", "--step", 3)
     assert studio.texts("?lesson=elections&step=3") == third != studio.texts("?lesson=elections&step=1")

@@ -51,7 +51,8 @@ async function sharedLink(lab) {
     navigator.clipboard.writeText = async (text) => { window.copied = text; };
   });
   await lab.click('share');
-  await lab.click('share.share');
+  await lab.click(await lab.until('the menu', ({ regions }) =>
+    ['share.moment', 'share.share'].find((name) => regions[name])));
   return lab.until('the link is copied', () => window.copied);
 }
 

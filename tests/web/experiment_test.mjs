@@ -47,7 +47,8 @@ test('a changed experiment is in the address, and gives the same numbers after a
   assert.deepEqual(await figures(lab.page), first);
 
   await lab.click('share');
-  const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('share.figures')]);
+  await lab.click('share.exports');
+  const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('exports.figures')]);
   const { variants } = JSON.parse(await readFile(await file.path(), 'utf8'));
   assert.deepEqual(variants.map(({ runs }) => runs), first.slice(1).map(() => 400));
   await lab.click('view.watch');

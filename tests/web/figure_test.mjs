@@ -77,7 +77,8 @@ test('in the sandbox that the manual gives, the laboratory that it opens can sav
     const lab = await tools.lab({ page: opened }, site.url);
     await lab.ready();
     await lab.click('share');
-    const [file] = await Promise.all([opened.waitForEvent('download'), lab.click('share.svg')]);
+    await lab.click('share.exports');
+    const [file] = await Promise.all([opened.waitForEvent('download'), lab.click('exports.svg')]);
     assert.match(readFileSync(await file.path(), 'utf8'), /^<svg/);
     // Chromium warns that such a frame can remove its sandbox, which holds only for a frame of the page's own site.
     watched.complaints = watched.complaints.filter((line) => !line.includes('can escape its sandboxing'));

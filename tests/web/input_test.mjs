@@ -136,10 +136,10 @@ test('no letter is lost when typing without waiting for the screen', async ({ op
 test('a link is copied with its moment and its actions, and opens there', async ({ open }) => {
   const permissions = ['clipboard-read', 'clipboard-write'];
   const lab = await open('?scenario=first_election&v=8&t=1000000&paused&theme=light', { ...small, permissions });
-  const share = async () => {
+  const share = async (item = 'share.share') => {
     await lab.page.evaluate(() => navigator.clipboard.writeText(''));
     await lab.click('share');
-    await lab.click('share.share');
+    await lab.click(item);
     return lab.until('it is copied', () => navigator.clipboard.readText());
   };
   const moment = await share();
@@ -153,7 +153,7 @@ test('a link is copied with its moment and its actions, and opens there', async 
     frame.members[wanted - 1].process === 'crashed', leader.id);
   for (let i = 0; i < 5; i += 1) await lab.page.keyboard.press('ArrowRight');
   await lab.settled();
-  const copied = await share();
+  const copied = await share('share.moment');
   assert.match(copied, /#s=[\w-]+$/);
   assert.ok(copied.length < 2000, `${copied.length} characters`);
   const { digest, event, time_us: time } = await lab.frame();
@@ -193,7 +193,8 @@ test('files are downloaded, and a session goes on when it is dropped', async ({ 
   const download = async (choice) => {
     const coming = lab.page.waitForEvent('download');
     await lab.click('share');
-    await lab.click(`share.${choice}`);
+    await lab.click('share.exports');
+    await lab.click(`exports.${choice}`);
     const file = await coming;
     return [file.suggestedFilename(), await readFile(await file.path(), 'utf8')];
   };

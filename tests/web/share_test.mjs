@@ -74,6 +74,24 @@ test('sharing an exercise copies its link and stays on the page', async ({ origi
     view.card && view.scenario === 'returning_server' && frame.event === 0);
 });
 
+test('a run with actions is a replay, which stops at the shared moment', async ({ origin, context, lab }) => {
+  const watched = await context(small);
+  await watched.context.addInitScript(onlyWithinAnEvent);
+  const page = await lab(watched, origin, '?scenario=first_election&v=8&t=900000&paused');
+  await page.press('2');
+  await page.press('c');
+  const { digest } = await page.until('a crash', ({ frame }) => frame.members[1].process === 'crashed' && frame);
+  for (const region of ['share', 'share.share']) await page.click(region);
+  const link = await copied(page);
+  assert.equal(new URL(link).search, '?replay=Crash+S2&from=899000');
+  const friend = await lab(await context(small), link, '');
+  await friend.until('its end', ({ view }) => view.card?.title === 'End of the replay');
+  assert.equal((await friend.frame()).digest, digest);
+  assert.equal(await friend.page.title(), 'Crash S2 · Raftarium');
+  await friend.click('card.hint');
+  await friend.until('free play', ({ view }) => !view.card && !view.playing);
+});
+
 test('links of the third release open the same run', async (tools) => {
   const links = JSON.parse(await readFile(new URL('../released/third/links.json', import.meta.url), 'utf8'));
   const lab = await tools.open('?scenario=split_brain&v=8&t=2800000&paused', small);

@@ -89,19 +89,32 @@ test('a picture, a drawing and three videos are saved', async ({ open, picture }
   await dialog.getByText('1600 × 900 pixels').waitFor();
 });
 
-test('sharing offers the lines for an article, which show the same moment', async ({ open, picture }) => {
+test('a video and the code for an article span the user\'s actions', async ({ open, picture }) => {
   const lab = await open('?scenario=first_election&v=8&t=900000&paused', { permissions: ['clipboard-write'] });
   const { page } = lab;
   await lab.click('member.2', { button: 'right' });
   await lab.click('menu.crash');
   const { digest } = await lab.until('a crash', ({ frame }) => frame.members[1].process === 'crashed' && frame);
   await lab.click('share');
+  await lab.click('share.film');
+  const dialog = page.getByRole('dialog', { name: 'Image or video' });
+  await dialog.locator('[name=format]').selectOption('gif');
+  assert.equal(await dialog.locator('[name=from]').inputValue(), '0.899');
+  assert.equal(await dialog.locator('[name=to]').inputValue(), '0.9');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await lab.click('share');
   await lab.click('share.embed');
   const lines = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
   await picture(lab, 'lines');
   await blank(page, lab.origin, lines);
   const [frame] = page.mainFrame().childFrames();
-  assert.equal(await until(frame, 'it is open', async (figure) => (await figure.inspect()).frame.digest), digest);
+  assert.match(lines, /title="Crash S2"/);
+  const state = await until(frame, 'it is open', (figure) => figure.state);
+  assert.deepEqual([state.time_us, state.from_us, state.until_us], [899_000, 899_000, 900_000]);
+  assert.equal(await until(frame, 'its end', async (figure) => {
+    await figure.seek(900_000);
+    return (await figure.inspect()).frame.digest;
+  }), digest);
 });
 
 test('Back closes the dialog, because its run is no longer shown', async ({ open }) => {
@@ -152,7 +165,8 @@ test('a download can wait for the user, and a browser without WebM is not told t
   const { page } = lab;
   await page.evaluate('delete window.VideoEncoder; URL.revokeObjectURL = () => (window.revoked = true)');
   await lab.click('share');
-  await Promise.all([page.waitForEvent('download'), lab.click('share.svg')]);
+  await lab.click('share.exports');
+  await Promise.all([page.waitForEvent('download'), lab.click('exports.svg')]);
   const waited = page.waitForTimeout(2000);
   await lab.click('share');
   await lab.click('share.film');

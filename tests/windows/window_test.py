@@ -176,7 +176,8 @@ def test_files_with_any_name_are_opened_and_saved(open_window, installation):
     given = shutil.copy(wine.ROOT / "assets/scenarios/leader_crash.json", f"{folder}/Wahl ä 日本 😀.json")
     screen = open_window("Z:" + given.replace("/", "\\"), "--at", "2", "--paused")
     screen.click("share")
-    screen.click("share.svg")
+    screen.click("share.exports")
+    screen.click("exports.svg")
     notice = screen.until("a notice", lambda s: s["view"]["notice"].startswith("Saved"))["view"]["notice"]
     (saved,) = screen.folder.glob("*.svg")
     assert "Z:" + str(saved).replace("/", "\\") in notice and "leads term" in saved.read_text(), notice

@@ -117,7 +117,8 @@ struct Card {
   bool harms = false;     // the step shows what goes wrong without a rule
   bool finishes = false;  // the main button leaves the answer
   std::optional<Puzzle> puzzle{};
-  bool can_dare = false;  // there is a puzzle to share without its solution
+  bool can_dare = false;       // there is a puzzle to share without its solution
+  bool keeps_caption = false;  // even where a card usually takes its place
 };
 
 // How far the student is in a task with rounds.

@@ -139,7 +139,7 @@ using CardCommand = std::variant<CardButton, ChooseAnswer, WriteAnswer, GoToStep
 struct Undo {};
 struct Redo {};
 struct ToMoment { Direction direction; };  // that the scenario or the lesson comments on
-struct Share { bool dares = false; };  // a puzzle without its solution
+struct Share { bool dares = false; bool is_moment = false; };  // a puzzle without its solution; no replay
 struct ShareExercise { std::string file; std::string json; };  // saves it, and copies a link for students
 struct Export { std::string word; };  // of kExports (exports.h)
 struct ToggleTheme {};

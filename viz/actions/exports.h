@@ -22,6 +22,7 @@ struct ExportChoice {
   }
 };
 
+// The first one is in the Share menu itself, and the others in its list of files.
 inline constexpr std::array<ExportChoice, 10> kExports = {{
     {"film", "Image or video …", ""},  // Host::film
     {"svg", "Space-time diagram (SVG)", ".svg"},

@@ -3,7 +3,10 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/duration.h"
 #include "base/encoding.h"
+#include "base/strings.h"
+#include "base/writing_systems.h"
 #include "classroom/lessons/lesson.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/rulebook.h"
@@ -193,6 +196,40 @@ std::string view_in_link(const Selection& selection) {
     add("side", dock_tab(selection.side).name);
   }
   return query;
+}
+
+std::string without_selection(std::string_view query) {
+  std::string rest;
+  each_part(query, [&](std::string_view name, std::string_view value) {
+    const auto selecting = {"server", "link", "message", "request", "entry"};
+    const bool is_of_inspector =
+        (name == "side" || name == "tab") && (value == "member" || value == "none");
+    if (is_of_inspector || std::find(selecting.begin(), selecting.end(), name) != selecting.end()) return;
+    rest += (rest.empty() ? "" : "&") + std::string(name) + (value.empty() ? "" : "=") + std::string(value);
+  });
+  return rest;
+}
+
+std::string replay_title(std::string_view text) {
+  constexpr std::size_t kMaxTitle = 80;
+  std::string line(base::trimmed(text));
+  std::replace_if(
+      line.begin(), line.end(), [](char c) { return c == '\n' || c == '\t'; }, ' ');
+  return std::string(base::first_characters(base::printable(line), kMaxTitle));
+}
+
+std::string as_replay(const std::string& link, const ReplayLink& replay) {
+  const LinkParts parts = parts_of_link(link);
+  const std::string view = without_selection(parts.query);
+  return "?replay=" + base::query_encoded(replay.title) + "&from=" + std::to_string(replay.from_us) +
+         (view.empty() ? "" : "&" + view) + parts.fragment;
+}
+
+base::Result<ReplayLink> replay_in_link(const LinkParts& parts) {
+  const auto from_us =
+      base::parse_link_time(parts.has("from") ? parts.value("from") : "0", lab::kMaxDurationUs);
+  if (!from_us) return base::Error{"link: from: " + from_us.error().message};
+  return ReplayLink{replay_title(parts.value("replay")), *from_us};
 }
 
 std::string moment_in_link(int version, std::int64_t time_us, bool playing, const Selection& selection) {

@@ -233,6 +233,12 @@ struct ScriptState {
   std::optional<ScriptForm> form;
 };
 
+// The title of a replay in the Share menu.
+struct ShareState {
+  std::string suggested;  // empty if the link would be no replay
+  std::string title;      // follows the suggestion until the user edits it
+};
+
 // What a lesson, an exercise or a card asks of the panels.
 struct Guidance {
   enum class Mode : std::uint8_t { FreePlay, Task, Lesson, Tour, Answer };

@@ -58,6 +58,7 @@ struct Selection {
   GalleryState gallery;
   SubmissionForm submission;
   ScriptState script;
+  ShareState share;
 
   void open(Tab wanted) {
     const bool is_side = dock_tab(wanted).side;

@@ -112,7 +112,7 @@ void App::visit(const HistoryEntry& entry) {
 std::string App::title() {
   if (!bench_.has_cluster() || (chrome_.card && chrome_.card->shape == Card::Shape::Welcome)) return {};
   const AnswerCard* card = bench_.selection().answer.get();
-  std::string title = bench_.activity().task().title;
+  std::string title = bench_.activity().title();
   if (title.empty() && view() == View::Measure) title = views_.chart().experiment().title;
   if (title.empty() && card != nullptr && card->answer->id == chrome_.scenario)
     title = card->answer->question;

@@ -134,7 +134,9 @@ void Dispatcher::dispatch(const Steering& steering) {
       [&](const cmd::CardCommand& command) { press_card(command); },
       [&](const cmd::Undo&) { travel(Direction::Back); },
       [&](const cmd::Redo&) { travel(Direction::Forward); },
-      [&](const cmd::Share& share) { share.dares ? to_.sharing.dare() : to_.sharing.share(); },
+      [&](const cmd::Share& share) {
+        share.dares ? to_.sharing.dare() : to_.sharing.share(share.is_moment);
+      },
       [&](const cmd::ShareExercise& exercise) {
         bench.notices().report(to_.sharing.share_exercise(exercise));
       },

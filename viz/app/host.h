@@ -32,6 +32,7 @@ struct Host {
   // Saves a file of this name for the user. Returns what has happened, without a full stop: "Saved a.json".
   std::function<base::Result<std::string>(const std::string& name, const std::string& text)> save;
   // Lets the user make a picture or a video of a session. `moment` is the present view, as a link's query.
+  // It has "from" if a video should be the replay of the user's actions.
   // For the steps of an answer, `session` is its chapter, and `moment` has "answer=" and its position.
   std::function<void(const std::string& name, const std::string& session, const std::string& moment)> film;
   std::function<void(const std::string& query)>

@@ -3,7 +3,7 @@
 #include "viz/actions/answer_card.h"
 #include "viz/actions/controls.h"
 #include "viz/actions/suggestions.h"
-#include "viz/app/activities/activity.h"
+#include "viz/app/activities/replay.h"
 #include "viz/panels/compare/side_by_side.h"
 
 namespace raftarium::viz {
@@ -26,7 +26,7 @@ void hide_unwanted_panels(Sight& sight, const Chrome& chrome, const Selection& s
   sight.settings = sight.settings && !chrome.settings.names.empty();
   sight.dock = sight.dock_open;
   sight.card_below = !selection.narrow;
-  if (chrome.card && sight.card_below) sight.caption = false;
+  if (chrome.card && !chrome.card->keeps_caption && sight.card_below) sight.caption = false;
   if (!selection.wants_side() && !selection.narrow)
     sight.story = sight.inspector = sight.properties = false;
 }
@@ -70,8 +70,8 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   sight.step_bar = sight.fixed_card && bench_.chrome().card && !ui.narrow() && !selection.presenting;
   sight.playback = !guide.is_lesson() || (!selection.presenting && !guide.is_calm());
   // A card at the foot of the stage takes the place of the caption.
-  const bool has_card_below =
-      bench_.chrome().card && (selection.presenting || (guide.is_lesson() && ui.narrow()));
+  const bool has_card_below = bench_.chrome().card && !bench_.chrome().card->keeps_caption &&
+                              (selection.presenting || (guide.is_lesson() && ui.narrow()));
   sight.caption = !has_card_below && !sight.compares;
   if (is_exercise && !sight.story) add_wanted_panels(sight, frame, selection);
   if (!is_about_runs(bench_.view())) {
@@ -253,6 +253,11 @@ void LaboratoryPanels::tabs(const PanelRoom& room) {
 
 void LaboratoryPanels::popups(const PanelRoom& room) {
   const auto& [frame, chrome, selection, commands, ui, layout] = room;
+  if (selection.open_popup == "share" || ImGui::IsPopupOpen("share")) {
+    ShareState& share = selection.share;
+    const std::string suggested = replay_to_share(bench_).value_or(ReplayLink()).title;
+    if (share.title == std::exchange(share.suggested, suggested)) share.title = suggested;
+  }
   draw_top_menus(frame, chrome, selection, commands, ui);
   draw_branch_list(own_frame(room), selection, commands, ui);
   if (chrome.view == View::Measure) views_.chart().draw_popups(selection, commands, ui);

@@ -41,6 +41,7 @@ struct VideoOptions {
   std::optional<int> rate;
   std::size_t step = 0;
   std::string answer;
+  bool has_captions_option = false;
   bool light = false;
   bool quiet = false;
   CaptureOptions capture;
@@ -103,7 +104,9 @@ base::Result<CaptureOptions> capture_of(const VideoOptions& options, const Video
   if (const base::Status known = check_selection(options.view.value_or("")); !known) return known.error();
   capture.view = options.view.value_or(source.view);
   if (source.speed > 0) capture.speed = source.speed;
-  capture.is_auto = options.speed == "auto";
+  const bool replays = source.is_replay && format.moves;
+  if (!options.has_captions_option) capture.captions = replays;
+  capture.is_auto = options.speed ? options.speed == "auto" : replays;
   if (options.speed && !capture.is_auto && !CLI::detail::lexical_cast(*options.speed, capture.speed))
     return base::Error{"--speed: expected auto, or 0.001 to 10, got \"" + base::printable(*options.speed) +
                        '"'};
@@ -194,7 +197,8 @@ int film_command(int count, char** words) {
                                            : "File to write: .png, .svg or .gif")
       ->required();
   line.add_option("--at", options.at, "Simulated time of an image, such as 2.8s (default: the end)");
-  line.add_option("--from", options.from, "Simulated time at which a video starts (default: 0)");
+  line.add_option("--from", options.from,
+                  "Simulated time at which a video starts (default: 0, or where a replay does)");
   line.add_option("--to", options.to, "Simulated time at which a video ends (default: the end)");
   line.add_option("--step", options.step,
                   "Step of an answer or a lesson, from 1 (default for a lesson: its turning point)")
@@ -204,16 +208,18 @@ int film_command(int count, char** words) {
       "Answer of a chapter's file, as in a link: ID, ID&without or ID&position=3 (default: the first with a run)");
   line.add_option("--panel", options.capture.target, "One of: " + targets)->capture_default_str();
   line.add_option("--select", options.view, "The selection, as in a link: server=S3");
-  line.add_flag("--captions", options.capture.captions,
-                "Give a video a caption with the time. An image of the stage always has one");
+  line.add_flag(
+      "--captions", options.capture.captions,
+      "Give a video a caption with the time. An image of the stage always has one, and a replay unless "
+      "--captions=false");
   line.add_flag("--light", options.light, "Light theme");
   line.add_option("--size", options.size,
                   "WIDTHxHEIGHT of the layout; the file is --scale times as large "
                   "(default: 800x450, and 1280x720 for an answer)");
   line.add_option("--scale", options.scale, "Pixel density, 1 to 4 (default: 2 for PNG, else 1)");
-  line.add_option(
-      "--speed", options.speed,
-      "Simulated seconds per second of video, 0.001 to 10, or auto for the screen's pauses (default: 0.2)");
+  line.add_option("--speed", options.speed,
+                  "Simulated seconds per second of video, 0.001 to 10, or auto for the screen's pauses "
+                  "(default: 0.2, and auto for a replay)");
   line.add_option("--rate", options.rate, "Frames per second, 1 to 50 (default: 20)");
   line.add_option("--set", options.settings.assignments, lab::kSetHelp)
       ->type_name("NAME=VALUE")
@@ -240,6 +246,7 @@ int film_command(int count, char** words) {
        {"--at", "--from", "--to", "--speed", "--panel", "--select", "--set", "--preset"}) {
     if (line.count(name) > 0) options.not_for_answers = name;
   }
+  options.has_captions_option = line.count("--captions") > 0;
   return make_video(options);
 }
 

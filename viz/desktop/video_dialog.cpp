@@ -29,11 +29,13 @@ class VideoDialog : public FullScreenView {
     constexpr std::int64_t kUsualUs = 1'000'000;
     const LinkParts parts{order_.moment, {}};
     const auto now_us = static_cast<std::int64_t>(number_in(parts.value("t")).value_or(0));
-    if (!steps_) capture_.view = order_.moment;
     capture_.captions = true;
     at_ = kept(text::seconds(now_us, 6));
-    from_ = kept(text::seconds(std::max<std::int64_t>(0, now_us - kUsualUs)));
-    to_ = kept(text::seconds(std::max(now_us, kUsualUs)));
+    const bool replays = parts.has("from");
+    const auto from_us = static_cast<std::int64_t>(number_in(parts.value("from")).value_or(0));
+    from_ = kept(replays ? text::seconds(from_us, 6)
+                         : text::seconds(std::max<std::int64_t>(0, now_us - kUsualUs)));
+    to_ = replays ? at_ : kept(text::seconds(std::max(now_us, kUsualUs)));
   }
 
   bool take_keys(Ui&) override { return ImGui::GetIO().WantTextInput; }
@@ -134,6 +136,7 @@ class VideoDialog : public FullScreenView {
     if (!from_us || !to_us) return (from_us ? to_us : from_us).error();
     capture_.from_us = *from_us;
     capture_.to_us = *to_us;
+    set_view(capture_, order_.moment);
     return check(capture_);
   }
 
@@ -163,8 +166,8 @@ class VideoDialog : public FullScreenView {
   void draw_preview(Ui& ui, Rect area) {
     area.w = std::min(area.w, static_cast<float>(capture_.width));
     area.h = std::min(area.h, static_cast<float>(capture_.height));
-    const std::string wanted =
-        capture_.target + (capture_.captions ? "+" : "-") + std::to_string(capture_.from_us);
+    const std::string wanted = capture_.target + (capture_.captions ? "+" : "-") +
+                               std::to_string(capture_.from_us) + capture_.view;
     if (wanted != previewed_ && !ImGui::GetIO().WantTextInput) {
       previewed_ = wanted;
       // The selection is the user's own.

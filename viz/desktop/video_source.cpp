@@ -114,6 +114,12 @@ base::Result<VideoSource> source_of_runs(classroom::ContentRuns runs) {
       runs.query += base::text("&t=", still_us, "&event=", runs.position->event);
   }
   const std::int64_t end_us = runs.shown.end_us() > 0 ? runs.shown.end_us() : runs.shown.duration_us;
+  if (parts.has("replay")) {
+    const auto replay = replay_in_link(parts);
+    if (!replay) return replay.error();
+    const std::int64_t shared_us = runs.shown.end_us();
+    return VideoSource{std::move(runs.shown), replay->from_us, shared_us, still_us, 0, runs.query, true};
+  }
   return VideoSource{std::move(runs.shown), *time_us, end_us, still_us, 0, runs.query};
 }
 

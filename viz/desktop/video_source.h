@@ -20,6 +20,7 @@ struct VideoSource {
   std::int64_t still_us = 0;
   double speed = 0;  // 0: the usual one
   std::string view{};
+  bool is_replay = false;               // a video has automatic speed and captions
   std::optional<AnswerVideo> answer{};  // without its shots
   std::optional<std::size_t>
       answer_step{};  // counted from 0; nullopt: all steps, or the last one in an image

@@ -129,8 +129,8 @@ inline constexpr const char* kMakeSet =
 inline constexpr const char* kOpenFiles =
     "A scenario, a lesson, or the logs of a real cluster. They stay on this device.";
 inline constexpr const char* kShare =
-    "Copy a link to this view, with all your actions, branches and settings. A link to a lesson or an "
-    "exercise opens it from the start.";
+    "Copy a link with all your branches and settings. It replays your actions up to this moment. A link to a "
+    "lesson or an exercise opens it from the start.";
 inline constexpr const char* kExportSvg = "Save the visible part of the diagram as an SVG image.";
 inline constexpr const char* kHelp = "Keyboard shortcuts, gestures and symbols.";
 inline constexpr const char* kMore = "More commands.";

@@ -81,9 +81,11 @@ base::Status Figure::open(const std::string& name, std::string_view text, const 
   if (!scenario) return scenario.error();
   const LinkParts parts{query, {}};
   const std::int64_t shared_us = std::min(scenario->recording ? scenario->end_us() : 0, kLatestUs);
-  const auto at_us = time_in_query(parts, "t", shared_us);
+  const bool replays = parts.has("replay") && scenario->recording;
+  const auto at_us = time_in_query(parts, "t", replays ? 0 : shared_us);
   const auto from_us = time_in_query(parts, "from", 0);
-  const auto until_us = time_in_query(parts, "until", std::min(scenario->duration_us, kLatestUs));
+  const auto until_us =
+      time_in_query(parts, "until", replays ? shared_us : std::min(scenario->duration_us, kLatestUs));
   for (const auto* time_us : {&at_us, &from_us, &until_us}) {
     if (!time_us->ok()) return time_us->error();
   }

@@ -29,8 +29,8 @@ class Figure : private CommandSink {
   // REQUIRES: a current ImGui context, as for App.
   Figure() : ui_(load_fonts()) {}
 
-  // `text`: a scenario or a link that contains one. `query`: t, moment, from, until, logs, with, compare, settings,
-  // answer_step (figure_step.h), and the selection (link_view.h). An error leaves the figure unchanged.
+  // `text`: a scenario or a link that contains one. `query`: t, moment, from, until, replay, logs, with, compare,
+  // settings, answer_step (figure_step.h), and the selection (link_view.h). An error leaves the figure unchanged.
   base::Status open(const std::string& name, std::string_view text, const std::string& query);
   bool is_open() const { return timeline_.has_value(); }
 

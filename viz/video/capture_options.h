@@ -71,6 +71,10 @@ struct CaptureOptions {
   std::int64_t time_of(int picture) const;  // the last one is at to_us
 };
 
+// Sets the view to `moment` (Host::film). The video of a replay leaves the selection off its stage.
+// REQUIRES: the target and the times are set.
+void set_view(CaptureOptions& capture, const std::string& moment);
+
 // The error names the field, and what was expected and found.
 base::Status check(const CaptureOptions& capture);
 

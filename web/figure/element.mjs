@@ -8,7 +8,7 @@ import { demand, give } from '../page/instance.mjs';
 
 // Attributes that choose the scene. The program reads those of `ofQuery` from a query.
 const ofQuery = ['v', 't', 'moment', 'from', 'until', 'stage', 'disks', 'logs', 'server', 'entry', 'with', 'compare',
-  'settings', 'answer_step'];
+  'settings', 'answer_step', 'replay'];
 export const ofScene = ['scenario', 'src', 'speed', ...ofQuery];
 export const ofColours = ['theme', 'ground', 'accent'];
 export const eventNames = ['ready', 'state', 'story', 'moment', 'end', 'failed'];

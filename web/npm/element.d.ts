@@ -16,6 +16,8 @@ export interface Scene {
   /** The ends of the slider. Playing stops at `until`. */
   from?: Time;
   until?: Time;
+  /** If present, a recording opens at `from`, and `until` defaults to its end. */
+  replay?: string;
   /** Virtual seconds per real second, 0.001 to 10. Default: auto, which follows the events. */
   speed?: number | 'auto';
   /** The arrangement of the stage. Default: ring. */

@@ -65,7 +65,8 @@ export class Sharing {
       tells.push('and Google Classroom 2,024. Paste the link into a document, and attach that.');
     }
     document.getElementById('share-file').hidden = !isOfMoment;
-    const subject = isOfMoment ? 'this moment' : subjects.find(({ sign }) => sign.test(query))?.name;
+    const moment = query.startsWith('?replay=') ? 'this replay' : 'this moment';
+    const subject = isOfMoment ? moment : subjects.find(({ sign }) => sign.test(query))?.name;
     document.getElementById('share-title').textContent = `Link to ${subject ?? 'this view'}`;
     this.#offer(address, tells.join(' '));
   }

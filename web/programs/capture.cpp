@@ -93,7 +93,7 @@ EMSCRIPTEN_KEEPALIVE const char* capture_set(int width, int height, int scale, d
                                              std::size_t step, bool moves) {
   const std::size_t line = surface().in.find('\n');
   viz::CaptureOptions capture{surface().in.substr(0, line),
-                              surface().in.substr(line + 1),
+                              {},
                               width,
                               height,
                               scale,
@@ -104,6 +104,7 @@ EMSCRIPTEN_KEEPALIVE const char* capture_set(int width, int height, int scale, d
                               captions,
                               dark,
                               speed == 0};
+  set_view(capture, surface().in.substr(line + 1));
   if (const raftarium::base::Status valid = check(capture); !valid) return text_out(valid.error().message);
   if (studio().steps)
     viz::capture_steps(*studio().steps, step > 0 ? std::optional(step - 1) : std::nullopt, moves, capture);

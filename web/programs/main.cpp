@@ -156,7 +156,7 @@ EMSCRIPTEN_KEEPALIVE void checked() { app().checked(std::string(surface().in)); 
 EMSCRIPTEN_KEEPALIVE void report_copy(bool succeeded) { app().copied(succeeded); }
 
 // These call page_share() and page_save() when the next picture is drawn.
-EMSCRIPTEN_KEEPALIVE void share() { app().steer(viz::cmd::Share{}); }
+EMSCRIPTEN_KEEPALIVE void share() { app().steer(viz::cmd::Share{.is_moment = true}); }
 EMSCRIPTEN_KEEPALIVE void save_session(bool whole) {
   app().steer(viz::cmd::Export{whole ? "branches" : "session"});
 }

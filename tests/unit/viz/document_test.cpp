@@ -285,7 +285,7 @@ bool expect_reopened(Laboratory& user, Laboratory& other) {
   const lab::KeptSession session = user.screen.app().session();
   // The link to the logs of the present moment has them as a table.
   const bool has_table = !session.table.empty() || session.view != "logs";
-  user.screen.app().steer(cmd::Share{});
+  user.screen.app().steer(cmd::Share{.is_moment = true});
   user.screen.draw();
   user.screen.app().copied(true);
   REQUIRE(user.screen.app().notice().starts_with("Link copied."));

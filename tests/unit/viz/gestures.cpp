@@ -108,6 +108,16 @@ std::string check_undo_and_redo(BrowserTab& tab) {
   return come_to_rest(tab) ? first_difference("Undo with Redo", before, snapshot_of(tab.app())) : "";
 }
 
+// Returns false if it takes too long to tell.
+bool watch_replay(BrowserTab& tab) {
+  constexpr int kMaxFrames = 200;
+  Workbench& bench = tab.app().workbench();
+  bench.playback().set_speed(static_cast<int>(kSpeeds.size()) - 1);
+  bench.playback().set_playing(!bench.chrome().card || bench.chrome().card->button != "Watch again");
+  for (int i = 0; i < kMaxFrames && bench.playback().playing(); ++i) tab.draw(1, Screen::kLongPictureS);
+  return !bench.playback().playing();
+}
+
 std::string check_shared_link(BrowserTab& tab) {
   const auto moment_of = [](const Frame& frame) {
     return Snapshot{{"digest", std::to_string(frame.digest)},
@@ -124,7 +134,7 @@ std::string check_shared_link(BrowserTab& tab) {
   {
     BrowserTab other({});
     other.load(tab.shared_link);
-    if (come_to_rest(other))
+    if (come_to_rest(other) && (!tab.shared_link.starts_with("?replay=") || watch_replay(other)))
       problem = first_difference("A shared link", before, moment_of(other.app().frame()));
   }
   tab.screen().take_over();

@@ -67,7 +67,7 @@ TEST_CASE("the current engine also replays the user's actions, and a link to it 
   EXPECT(screen.frame().cluster->version == lab::kScenarioVersion);
   EXPECT(screen.frame().members[2].process == Process::Crashed);
   const std::uint64_t digest = screen.frame().digest;
-  screen.app().steer(cmd::Share{});
+  screen.app().steer(cmd::Share{.is_moment = true});
   screen.draw(2);
   REQUIRE(screen.app().open_link(link).ok());
   screen.draw(2);

@@ -204,7 +204,7 @@ TEST_SUITE("editing") {
       editing.key(ImGuiKey_P);
     }
     editing.go_to(1'050'000);
-    editing.app().steer(cmd::Share{});
+    editing.app().steer(cmd::Share{.is_moment = true});
     editing.app().steer(cmd::Export{"branches"});
     editing.draw(2);
     const std::uint64_t digest = editing.frame().digest;

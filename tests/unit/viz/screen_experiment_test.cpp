@@ -292,7 +292,8 @@ TEST_CASE("experiment: its files have the module's numbers, and its file and its
   results.add(0, measure::play_runs(*plan, 0, 40));
   for (const char* kind : {"experiment", "csv", "figures", "chart"}) {
     one.screen.click("share");
-    one.screen.click(std::string("share.") + kind);
+    one.screen.click("share.exports");
+    one.screen.click(std::string("exports.") + kind);
   }
   one.screen.click("share");
   one.screen.click("share.share");

@@ -22,7 +22,7 @@ struct SharingScreen : Screen {
     const bool has_button = has("share");
     click(has_button ? "share" : "more");
     if (!has_button) click("more.sharing");
-    click("share.share");
+    click(has("share.moment") ? "share.moment" : "share.share");
   }
 };
 

@@ -207,7 +207,9 @@ TEST_SUITE("moments") {
       if (!choice.is_of(View::Watch)) continue;
       CAPTURE(std::string(choice.word));
       moments.click("share");
-      moments.click(std::string("share.") + choice.word);
+      const bool is_film = &choice == &kExports.front();
+      if (!is_film) moments.click("share.exports");
+      moments.click(std::string(is_film ? "share." : "exports.") + choice.word);
       const auto listed = std::exchange(saved, {});
       EXPECT(listed.first == std::string("lying_sync") + choice.ending);
       EXPECT_FALSE(listed.second.empty());

@@ -108,7 +108,7 @@ void expect_linked_run(const nlohmann::json& then) {
     const bool has_old_preset = opened.find("v=7") != std::string::npos && opened.ends_with("preset=paper");
     EXPECT((has_old_preset ? screen.app().notice().starts_with("Warning: with a scenario of version 7")
                            : screen.app().notice().empty()));
-    screen.app().steer(cmd::Share{});
+    screen.app().steer(cmd::Share{.is_moment = true});
     screen.draw(1, kNoTimeS);
     if (!then.contains("b")) continue;
     screen.app().steer(cmd::KeepRun{true});

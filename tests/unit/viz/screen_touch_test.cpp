@@ -155,6 +155,8 @@ TEST_SUITE("touch") {
       telephone.click(list);
       walk.popup();
     }
+    for (const char* region : {"more", "more.sharing", "share.exports"}) telephone.click(region);
+    walk.popup();
     const auto menu = [&](const std::string& of, const std::vector<std::string>& way) {
       telephone.click(of, ImGuiMouseButton_Right);
       for (const std::string& row : way) telephone.click("menu." + row);
@@ -276,7 +278,8 @@ TEST_SUITE("touch") {
       screen.click("speed.stop.commit");
       EXPECT(screen.view("breakpoints") == "27");
       screen.key(ImGuiKey_Escape);
-      choose("share", "svg");
+      choose("share", "exports");
+      choose("exports", "svg");
       EXPECT(screen.saved == "split_brain.svg");
       EXPECT(screen.view("popup") == "false");
       choose("share", "share");

@@ -148,12 +148,10 @@ TEST_SUITE("the world through the interface") {
     EXPECT(saved.name == "first_election.svg");
     EXPECT(saved.text.rfind("<svg", 0) == 0);
     EXPECT(cluster.view("notice") == "Saved somewhere");
-    cluster.click("share");
-    cluster.click("share.markdown");
+    for (const char* region : {"share", "share.exports", "exports.markdown"}) cluster.click(region);
     EXPECT(saved.name == "first_election.md");
     EXPECT(saved.text.find("wins term") != std::string::npos);
-    cluster.click("share");
-    cluster.click("share.session");
+    for (const char* region : {"share", "share.exports", "exports.session"}) cluster.click(region);
     const std::uint64_t digest = cluster.frame().digest;
     REQUIRE(cluster.app().open_text(saved.name, saved.text).ok());
     EXPECT(cluster.frame().digest == digest);
@@ -164,8 +162,7 @@ TEST_SUITE("the world through the interface") {
     Saved saved;
     Cluster cluster(saving(saved));
     cluster.run(2'500'000);
-    cluster.click("share");
-    cluster.click("share.svg");
+    for (const char* region : {"share", "share.exports", "exports.svg"}) cluster.click(region);
     EXPECT(saved.text.find(">3.000 s<") != std::string::npos);
     EXPECT(saved.text.find(">1.000 s<") == std::string::npos);
   }
@@ -173,8 +170,7 @@ TEST_SUITE("the world through the interface") {
   TEST_CASE("a session that this build replays differently is reported with the event") {
     Saved saved;
     Cluster cluster(saving(saved));
-    cluster.click("share");
-    cluster.click("share.session");
+    for (const char* region : {"share", "share.exports", "exports.session"}) cluster.click(region);
     const std::string was = "\"seed\": " + std::to_string(cluster.frame().seed);
     const std::size_t at = saved.text.find(was);
     REQUIRE(at != std::string::npos);

@@ -29,6 +29,8 @@ class Activity : public FrameFilter {
     }
   };
   virtual Task task() const { return {}; }
+  // Empty if the scenario's title applies.
+  virtual std::string title() const { return task().title; }
 
   virtual void begin() {}  // once, when it has become the workbench's activity
   virtual void end() {}    // once, when another activity replaces it
@@ -51,6 +53,8 @@ class Activity : public FrameFilter {
 
   // Lets the cluster run up to `to_us`, or up to an earlier moment at which there is something to say.
   virtual void play(std::int64_t to_us) = 0;
+  // The time at which play() will stop, so that automatic speed hurries there through a quiet stretch. 0: none.
+  virtual std::int64_t stop_us() const { return 0; }
   // Goes to the next or previous moment that has an explanation.
   virtual void next_moment() = 0;
   virtual void previous_moment() = 0;

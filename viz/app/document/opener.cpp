@@ -16,7 +16,7 @@
 #include "viz/actions/link_view.h"
 #include "viz/app/activities/activity.h"
 #include "viz/app/activities/counterexample_activity.h"
-#include "viz/app/activities/free_play.h"
+#include "viz/app/activities/replay.h"
 #include "viz/drawing/text.h"
 #include "viz/panels/panels.h"
 
@@ -243,8 +243,20 @@ base::Status Opener::open_scenario(const classroom::Content& content) {
   if (!runs) return runs.error();
   sessions_.open(content.name, std::move(runs->shown));
   if (content.link.empty()) return {};
+  const lab::Scenario& shared = bench_.timeline().scenario();
+  begin_replay(parts, {shared.end_us(),
+                       shared.recording.value_or(lab::Recording()).events.value_or(raft::kNoLimit)});
   show_moment(content.link);
   return {};
+}
+
+// A reload adds the viewer's time to the link. If that is past the end, they have taken over.
+void Opener::begin_replay(const LinkParts& parts, lab::Instant end) {
+  if (const auto time_us = parts.time_us(); !parts.has("replay") || (time_us && *time_us > end.time_us))
+    return;
+  auto replay = replay_in_link(parts);
+  if (!replay) return bench_.say(replay.error().message, true);
+  bench_.begin(std::make_unique<Replay>(bench_, std::move(*replay), end));
 }
 
 base::Status Opener::open_table(const classroom::Content& content) {
@@ -356,6 +368,7 @@ Opener::Job Opener::open_document(const classroom::Content& content) {
     bench_.notices().report(answers_.show(origin->id));
   }
   const LinkParts parts = parts_of_link(content.link);
+  begin_replay(parts, bench_.timeline().instant());
   if (parts.has("answer")) bench_.notices().report(answers_.show(parts.value("answer")));
   bench_.notices().report(look_as_linked(parts.query, bench_.screen().frame(), bench_.selection()));
   co_return base::Status();

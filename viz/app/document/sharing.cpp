@@ -13,7 +13,7 @@
 #include "viz/actions/answer_card.h"
 #include "viz/actions/exports.h"
 #include "viz/actions/link_view.h"
-#include "viz/app/activities/activity.h"
+#include "viz/app/activities/replay.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -22,6 +22,15 @@ std::string Sharing::moment() const {
   const lab::Timeline& timeline = bench_.timeline();
   return moment_in_link(timeline.scenario().cluster.version, timeline.now_us(), bench_.playback().playing(),
                         bench_.selection());
+}
+
+std::optional<ReplayLink> Sharing::replay() const {
+  std::optional<ReplayLink> replay = replay_to_share(bench_);
+  const ShareState& menu = bench_.selection().share;
+  if (const std::string typed = replay_title(menu.title);
+      replay && !typed.empty() && menu.title != menu.suggested)
+    replay->title = typed;
+  return replay;
 }
 
 // The part of a query that opens the second run, or an empty text if there is none.
@@ -187,17 +196,20 @@ void Sharing::tell_changes() {
                 view_info(view).name + std::string(bench_.shows_preview() ? " run" : ""));
 }
 
-void Sharing::share() {
+void Sharing::share(bool is_moment) {
   if (!host_.share) return;
-  if (bench_.is_led() && bench_.view() != View::Measure)
+  const std::optional<ReplayLink> story = replay();
+  if (bench_.is_led() && bench_.view() != View::Measure && !story)
     return share_task(bench_.activity().position_to_share());
   const auto link = bench_.is_led() ? link_of_view(false) : link_of_document(false);
   if (!link) return bench_.say(link.error().message, true);
-  bench_.notices().copy(host_.share, link->text, "Link",
+  const bool replays = story && !is_moment;
+  bench_.notices().copy(host_.share, replays ? as_replay(link->text, *story) : link->text, "Link",
                         link->is_whole || bench_.is_led()
                             ? ""
                             : "It has only what this view shows, because the rest is too large. "
-                              "Save \"Everything\" to keep all of it.");
+                              "Save \"Everything\" to keep all of it.",
+                        replays ? "It replays your actions up to this moment." : "");
 }
 
 base::Status Sharing::share_exercise(const cmd::ShareExercise& exercise) {
@@ -250,9 +262,12 @@ void Sharing::export_file(const std::string& word) {
     lab::Timeline& a =
         runs != nullptr && runs->other_is_a() ? bench_.runs()->change_other() : bench_.timeline();
     const std::string event = a.place() ? "&event=" + std::to_string(a.event_count()) : "";
-    if (word == "film") return host_.film(name, whole_branch(a), moment() + event + *compared);
+    const std::optional<ReplayLink> story = replay();
+    const std::string from = story ? "&from=" + std::to_string(story->from_us) : "";
+    if (word == "film") return host_.film(name, whole_branch(a), moment() + event + from + *compared);
     const auto link = link_of_cluster(a, false, *compared);
-    return link ? host_.embed(link->text) : bench_.say(link.error().message, true);
+    if (!link) return bench_.say(link.error().message, true);
+    return host_.embed(story ? as_replay(link->text, *story) : link->text);
   }
   if (!host_.save) return;
   const auto choice = std::find_if(kExports.begin(), kExports.end(),

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "viz/actions/link_view.h"
 #include "viz/app/activities/activity.h"
 #include "viz/app/document/view_manager.h"
 #include "viz/app/host.h"
@@ -26,8 +27,9 @@ class Sharing {
   void forget_told_view() { told_.first = UINT64_MAX; }  // so that tell_changes() tells it again
   // REQUIRES for the following: a cluster is open.
   //
-  // A link to the open lesson or exercise, or else to the document as it is shown.
-  void share();
+  // A link to the open lesson or exercise, or else to the document: as a replay if the user has acted, unless
+  // `is_moment`.
+  void share(bool is_moment);
   void dare();  // shares a puzzle without its solution
   base::Status share_exercise(const cmd::ShareExercise& exercise);
   // `word`: of kExports (exports.h), or "embed".
@@ -48,6 +50,7 @@ class Sharing {
   std::string file_stem() const;
   void share_task(const Activity::SharedPosition& position);
   void follow_task_set();
+  std::optional<ReplayLink> replay() const;
   std::string moment() const;
   base::Result<std::string> comparison() const;
 

@@ -448,7 +448,7 @@ void Workbench::advance(double real_s, bool has_dialog) {
     preview_.advance(playback(), real_s);
   } else if (const std::int64_t forward_us =
                  playback().advance(real_s * (selection().stage.is_aiming ? kSlowedForPointer : 1),
-                                    &timeline(), 0, source_.focus_timer());
+                                    &timeline(), activity_->stop_us(), source_.focus_timer());
              forward_us > 0 && !greets_) {
     const std::int64_t to_us =
         std::max(timeline().now_us(), std::min(timeline().now_us() + forward_us, lab::kMaxDurationUs));

@@ -142,6 +142,8 @@ class Workbench {
   bool is_seeking() const { return source_.seek_target_us().has_value(); }
   // Pauses when the moment is reached, with a card that says what the cluster is like.
   void greet() { greets_ = true; }
+  // At the end of a recording, says so if its replay differs.
+  void compare_with_recording();
   // Brings the frame up to date, and asks for a picture.
   void refresh();
   // Lets time pass for one picture, and lets the activity react. Loading waits while `has_dialog`, because it
@@ -155,7 +157,6 @@ class Workbench {
   void follow_controls();
   void follow_with_other();
   void forget_ids();
-  void compare_with_recording();
 
   Chrome& chrome_;
   Pacer& pacer_;

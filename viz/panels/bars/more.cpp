@@ -2,15 +2,19 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <vector>
 
 #include "viz/actions/controls.h"
 #include "viz/actions/exports.h"
 #include "viz/actions/suggestions.h"
+#include "viz/panels/dialogs/fields.h"
 #include "viz/panels/panels.h"
 
 namespace raftarium::viz {
 namespace {
+
+constexpr float kTitleLabel = 22;  // px of height
 
 struct TopMenu {
   const Frame& frame;
@@ -69,15 +73,25 @@ struct TopMenu {
     add("help");
   }
 
+  bool has_replay() const { return chrome.can_share && !selection.share.suggested.empty(); }
+
   void add_sharing() {
     add("share");
+    if (has_replay()) add("moment");
     if (chrome.can_share && chrome.card && chrome.card->can_dare)
       rows.push_back({"dare", "Dare a friend: copy it unsolved", "", "", "", "", cmd::Share{true}});
     add("embed");
-    for (const ExportChoice& choice : kExports) {
-      if (chrome.can_export && choice.is_of(chrome.view))
-        rows.push_back({choice.word, choice.label, "", "", "", "", cmd::Export{choice.word}});
-    }
+    add_export(kExports.front());
+    rows.push_back({"exports", "Files and assignments …", "", "", "", "", Opens{"exports"}});
+  }
+
+  void add_export(const ExportChoice& choice) {
+    if (chrome.can_export && choice.is_of(chrome.view))
+      rows.push_back({choice.word, choice.label, "", "", "", "", cmd::Export{choice.word}});
+  }
+
+  void add_exports() {
+    for (const ExportChoice& choice : std::span(kExports).subspan(1)) add_export(choice);
     if (chrome.can_export) add("edit.save");
     if (chrome.can_share) add("edit.assign");
     add("make_set");
@@ -94,16 +108,30 @@ struct TopMenu {
     for (const Mechanism& one : kMechanisms) add(one.control);
   }
 
-  // Opens below the button of the same name.
-  void draw(const char* name, void (TopMenu::*add_rows)()) {
+  void draw_replay_title(Rect area) {
+    const Theme& theme = ui.theme();
+    const char* label = "Title of the replay";
+    const Rect above = area.cut_top(kTitleLabel);
+    draw_text(ui.list(), ui.regular(type::kSmall, theme.muted), {above.x + 6, above.center().y}, label);
+    walk_fields(ui);
+    const TextField field{"share.title", ui.regular(type::kBody, theme.text), theme.ground, "", false,
+                          label};
+    if (!keyboard_field(ui, area, field, selection.share.title).entered) return;
+    commands.steer(cmd::Share{});
+    ImGui::CloseCurrentPopup();
+  }
+
+  // Opens below the button of the same name, or below `button`.
+  void draw(const char* name, void (TopMenu::*add_rows)(), const char* button = nullptr) {
     const bool asked = selection.open_popup == name;
     if (!asked && !ImGui::IsPopupOpen(name)) return;
     rows.clear();
     groups.clear();
     (this->*add_rows)();
     const float row = ui.narrow() ? kTouchRow : 32;
-    const Vec2 size{270, row * static_cast<float>(rows.size()) + 10};
-    const Rect* from = ui.find_region(name);
+    const float title = add_rows == &TopMenu::add_sharing && has_replay() ? kTitleLabel + row + 8 : 0;
+    const Vec2 size{270, title + row * static_cast<float>(rows.size()) + 10};
+    const Rect* from = ui.find_region(button != nullptr ? button : name);
     if (from == nullptr) from = ui.find_region("more");
     Vec2 at = from != nullptr ? Vec2{from->right() - size.x, from->bottom() + 6} : Vec2{};
     if (from != nullptr && from == ui.find_region("see")) at.y = beside_button(*from, size).y;
@@ -112,6 +140,7 @@ struct TopMenu {
     const Vec2 corner = vec(ImGui::GetCursorScreenPos());
     ImGui::Dummy({1, size.y - 1});  // a low window scrolls
     Rect rest{corner.x, corner.y + 4, ImGui::GetWindowWidth(), size.y};
+    if (title > 0) draw_replay_title(rest.cut_top(title).inset(8, 4));
     for (const std::size_t first : groups) {
       const float y = rest.y + row * static_cast<float>(first);
       line(ui.list(), {rest.x + 4, y}, {rest.right() - 4, y}, ink(ui.theme().line));
@@ -119,8 +148,10 @@ struct TopMenu {
     for (const Control& control : rows) {
       // In presentation mode, B blanks the screen.
       const char* key = selection.presenting && std::string_view(control.key) == "B" ? "" : control.key;
-      if (!ui.button(rest.cut_top(row).inset(4, 1), {Words(name) + "." + control.name, control.words(),
-                                                     control.tooltip, key, Icon::None, Button::Style::Row}))
+      const Words region = Words(name) + "." + control.name;
+      if (ui.has_focus(region)) end_writing();
+      if (!ui.button(rest.cut_top(row).inset(4, 1),
+                     {region, control.words(), control.tooltip, key, Icon::None, Button::Style::Row}))
         continue;
       perform(control, frame, selection, commands);
       ImGui::CloseCurrentPopup();
@@ -137,6 +168,7 @@ void draw_top_menus(const Frame& frame, const Chrome& chrome, Selection& selecti
   menu.draw("file", &TopMenu::add_files);
   menu.draw("more", &TopMenu::add_more);
   menu.draw("share", &TopMenu::add_sharing);
+  menu.draw("exports", &TopMenu::add_exports, "share");
   menu.draw("see", &TopMenu::add_mechanisms);
   menu.draw("views", &TopMenu::add_views);
 }

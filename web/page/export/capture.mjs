@@ -41,7 +41,12 @@ const formats = {
   },
 };
 
-function fieldsFor(choices, nowUs) {
+/** @param {URLSearchParams} moment */
+function fieldsFor(choices, moment) {
+  const nowUs = Number(moment.get('t'));
+  const [fromUs, toUs] = moment.has('from')
+    ? [Number(moment.get('from')), nowUs]
+    : [Math.max(0, nowUs - usualUs), Math.max(nowUs, usualUs)];
   const select = (options, value) => Object.assign(element('select', {},
     ...options.map(([one, label]) => element('option', { value: one }, label))), { value });
   const seconds = (us) => element('input', { type: 'number', min: 0, step: 'any', value: us / 1e6 });
@@ -52,8 +57,8 @@ function fieldsFor(choices, nowUs) {
     size: ['Size (pixels)', select(Object.keys(sizes).map((size) => [size, size.replace('x', ' × ')]), usualSize)],
     captions: ['Captions', select([['story', 'Story'], ['', 'None']], 'story')],
     at: ['Time (s)', seconds(nowUs)],
-    from: ['From (s)', seconds(Math.max(0, nowUs - usualUs))],
-    to: ['To (s)', seconds(Math.max(nowUs, usualUs))],
+    from: ['From (s)', seconds(fromUs)],
+    to: ['To (s)', seconds(toUs)],
     speed: ['Speed', select(choices.speed, 0)],
   };
 }
@@ -83,7 +88,7 @@ export async function showCapture(name, session, moment, { dark, download }) {
   const stepCount = module._capture_step_count();
   const ownStep = Number(new URLSearchParams(moment).get('step'));
   const choices = JSON.parse(module.UTF8ToString(module._capture_choices()));
-  const fields = fieldsFor(choices, Number(new URLSearchParams(moment).get('t')));
+  const fields = fieldsFor(choices, new URLSearchParams(moment));
   const value = (field) => fields[field][1].value;
   const labels = Object.entries(fields).map(([field, [label, input]]) =>
     element('label', {}, label, Object.assign(input, { name: field })));

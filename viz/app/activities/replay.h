@@ -1,0 +1,50 @@
+#pragma once
+// Replay: a shared run plays by itself, from just before its first action up to the moment at which it was shared. It
+// gives way to free play as soon as the viewer acts, changes the document, or goes past that moment.
+
+#include <optional>
+#include <string>
+
+#include "viz/actions/link_view.h"
+#include "viz/app/activities/free_play.h"
+
+namespace raftarium::viz {
+
+class Replay : public FreePlay {
+ public:
+  // `end`: the shared moment. Several actions may have its time, so its event counts too.
+  Replay(Workbench& bench, ReplayLink link, lab::Instant end)
+      : FreePlay(bench), link_(std::move(link)), end_(end) {}
+
+  std::string title() const override { return link_.title; }
+  void trim(Frame& frame) const override;
+  void begin() override;
+  void next() override;
+  void hint() override;
+  void greet(const std::string& /*summary*/) override {}
+  void begin_picture(double /*real_s*/) override {}
+  std::int64_t stop_us() const override { return end_.time_us; }
+  void play(std::int64_t to_us) override;
+  void moved() override;
+  void acted(const sim::Command& command, bool on_new_branch) override;
+  void follow() override;
+
+ private:
+  void restart();
+  void seek_end();
+  void stop_at_end();
+  bool has_reached_end() const;
+  bool is_past_end() const;
+  bool shows_end() const;
+
+  ReplayLink link_;
+  lab::Instant end_;
+  lab::BranchId branch_ = 0;
+  std::uint64_t end_card_ = 0;  // id of the last card that was shown at the end; 0: none
+};
+
+// The replay that leads to the present moment, with the suggested title. Returns nullopt if the user has not acted
+// before this moment, or if the run belongs to a task that has a link of its own.
+std::optional<ReplayLink> replay_to_share(Workbench& bench);
+
+}  // namespace raftarium::viz
