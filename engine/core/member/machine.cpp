@@ -55,6 +55,7 @@ struct SimulatorAccess {
     return member;
   }
   static raft::Refusal time_out(Member& member) { return member.node_->time_out(); }
+  static raft::Core& core(Member& member) { return member.node_->core(); }
 };
 
 base::Result<Machine> Machine::start(const raft::Config& config, const Options& options,
@@ -97,6 +98,8 @@ base::Status Machine::open_disk() {
 }
 
 raft::Refusal Machine::time_out() { return SimulatorAccess::time_out(*member_); }
+
+raft::Core& Machine::core() { return SimulatorAccess::core(*member_); }
 
 void Machine::crash(Unsynced unsynced, base::Prng& prng) {
   member_->crash();

@@ -69,6 +69,8 @@ class Machine {
 
   // Makes the member's election timer run out, even if that breaks a leader's lease.
   raft::Refusal time_out();
+  // For the other timers of the core. REQUIRES: the member is running.
+  raft::Core& core();
   // Stops the member at once. `prng` chooses what survives with Torn. A real disk always behaves as with Kept.
   void crash(Unsynced unsynced, base::Prng& prng);
   // REQUIRES: the member is not running. Returns an error if the disk prevents the start; calling again may succeed.

@@ -48,6 +48,22 @@ bool Core::tick_heartbeat() {
   return true;
 }
 
+void Core::send_heartbeats_early() {
+  heartbeat_elapsed_ = 0;
+  step({.type = MessageType::MsgBeat, .from = id()});
+}
+
+void Core::check_quorum_early() {
+  election_elapsed_ = 0;
+  step({.type = MessageType::MsgCheckQuorum, .from = id()});
+}
+
+// As if an election timeout had passed in silence. It breaks a leader's lease.
+void Core::let_leader_contact_lapse() {
+  if (role_ == Role::Follower) leader_ = kNone;
+  vote_holdoff_ticks_ = 0;
+}
+
 void Core::update_election_timer(const Message& request, Contact contact) {
   if (ask(&Rules::resets_timer, request, contact)) restart_election_timer();
 }

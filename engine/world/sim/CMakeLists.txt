@@ -8,7 +8,7 @@ raftarium_module(
     act_checks.cpp acts_in_vain.cpp command.cpp event.cpp faults.cpp fields.cpp names.cpp nemesis.cpp violations.cpp
     kept_settings.cpp new_settings.cpp operation_steps.cpp operations_plan.cpp timers.cpp
     preference.cpp world_config.cpp acts.cpp checkers_requests.cpp linearizability.cpp
-    choices.cpp operation_waits.cpp quantities.cpp client_histories.cpp torn_write.cpp
+    choices.cpp operation_waits.cpp quantities.cpp client_histories.cpp torn_write.cpp moves.cpp
     old_versions/frozen_texts.cpp old_versions/known_bug_hits.cpp old_versions/known_bugs.cpp old_versions/wording.cpp
   HEADERS
     agenda.h place.h checkers.h command.h event.h faults.h fields.h kept_settings.h linearizability.h names.h nemesis.h

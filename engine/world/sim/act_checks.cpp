@@ -142,6 +142,14 @@ base::Status World::check_resolved(const Command& command) const {
     case Kind::Duplicate:
     case Kind::Deliver:
       return check_message(command);
+    case Kind::Heartbeat:
+    case Kind::CheckQuorum:
+    case Kind::FinishSync:
+      if (auto status = running_needed(command.node); !status) return status;
+      return check_move(command);
+    case Kind::DropAll:
+    case Kind::Retry:
+      return check_move(command);
     case Kind::Decide:
       return check_choice(command);
     case Kind::SetDisk:

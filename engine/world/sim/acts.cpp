@@ -131,7 +131,8 @@ void World::execute(const Command& asked, std::uint32_t action, TransferReason r
   using Kind = Command::Kind;
   const bool at_random = asked.kind == Kind::Partition && asked.size > 0;
   const Command command = at_random ? with_random_group(asked) : with_kept_values(asked);
-  Event& event = tell(Event::Kind::Acted, command.node, command.peer);
+  Event& event = tell(Event::Kind::Acted,
+                      command.kind == Kind::Deliver ? receiver_of(command) : command.node, command.peer);
   event.command = std::make_shared<const Command>(command);
   event.text = describe(command, config_.names);
   if (const auto flight = flights().find(command.message); flight != flights().end()) {
@@ -196,7 +197,15 @@ void World::execute(const Command& asked, std::uint32_t action, TransferReason r
     case Kind::Delay:
     case Kind::Duplicate:
     case Kind::Deliver:
+      if (is_move(command)) return make_move(command);
       traffic_.act(*this, command);
+      break;
+    case Kind::DropAll:
+    case Kind::Heartbeat:
+    case Kind::CheckQuorum:
+    case Kind::FinishSync:
+    case Kind::Retry:
+      make_move(command);
       break;
     case Kind::Drift: {
       faults_.add(Fault::ClockDrift);

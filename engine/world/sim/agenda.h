@@ -6,12 +6,15 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "base/check.h"
 #include "sim/command.h"
 
 namespace raftarium::sim {
+
+inline constexpr std::uint64_t kMaxDueNumber = (std::uint64_t{1} << 56U) - 1;
 
 struct Due {
   // As wide as `number`, because compilers for Windows pack only bit fields whose types have the same size.
@@ -55,8 +58,7 @@ class Agenda {
   }
 
   void add(TimeUs time_us, Due::Kind kind, std::uint64_t subject, std::uint64_t number) {
-    constexpr std::uint64_t kAll = (std::uint64_t{1} << 56U) - 1;
-    const Due due{time_us, next_sequence_++, subject, number & kAll, kind};
+    const Due due{time_us, next_sequence_++, subject, number & kMaxDueNumber, kind};
     if (kind == Due::Kind::Tick) {
       add_tick(due);
     } else {
@@ -66,6 +68,20 @@ class Agenda {
 
   // REQUIRES: !empty().
   Due take() { return tick_is_next() ? take_tick() : take_other(); }
+
+  // Everything but the ticks, in no particular order.
+  const std::vector<Due>& others() const { return others_; }
+  // Takes the earliest of others() that `matches`.
+  template <class Matches>
+  std::optional<Due> take_first(const Matches& matches) {
+    if (std::none_of(others_.begin(), others_.end(), matches)) return std::nullopt;
+    // A sorted list is a heap.
+    std::sort(others_.begin(), others_.end(), [](const Due& a, const Due& b) { return a.comes_before(b); });
+    const auto first = std::find_if(others_.begin(), others_.end(), matches);
+    const Due due = *first;
+    others_.erase(first);
+    return due;
+  }
 
   bool tick_is_next() const {
     if (first_tick_ == ticks_.size()) return false;

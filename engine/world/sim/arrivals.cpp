@@ -95,14 +95,18 @@ void World::report(Replica& r, const Due& due) {
   pump(r);
 }
 
+bool World::has_arrived(const Flight& flight) const {
+  const bool is_paused = process(flight.to()) == ProcessState::Paused;
+  return (is_paused && flight.deliver_us <= now_us_) || waits_for_turn(flight);
+}
+
 base::Status World::check_message(const Command& command) const {
+  if (is_about_client(command)) return check_client_message(command);
   const auto at = flights().find(command.message);
   if (at == flights().end()) {
     return base::Error{wording_.say(frozen::kNotInFlight, "message {0} is not in flight", command.message)};
   }
-  const ProcessState receiver = process(at->second.message.to);
-  const bool held = receiver == ProcessState::Paused && at->second.deliver_us <= now_us_;
-  if ((held || waits_for_turn(at->second)) && command.kind != Command::Kind::Duplicate) {
+  if (has_arrived(at->second) && command.kind != Command::Kind::Duplicate) {
     return base::Error{wording_.say(frozen::kWaitsAtReceiver, "message {0} has arrived and waits for {1}",
                                     command.message, at->second.message.to)};
   }

@@ -263,16 +263,45 @@ void Clients::on_answer(Scene& scene, const Due& due) {
 void Clients::on_timeout(Scene& scene, const Due& due) {
   if (arrived(due) == nullptr) return;
   Request& request = requests_.edit(due.subject);
-  if (scene.now_us() >= request.asked_us) {  // else the deadline passed in the pause before the attempt
-    scene.tell(Event::Kind::RequestTimedOut, request.at).request = request.id;
-    request.in_doubt = true;
-    request.timeouts = std::exchange(request.silent, request.at) == request.at ? request.timeouts + 1 : 1;
-    scene.count(Fault::LateAnswer);
-  }
+  // Otherwise the deadline passed in the pause before the attempt.
+  if (scene.now_us() >= request.asked_us) note_timeout(scene, request);
   try_again(scene, request);
 }
 
-void Clients::try_again(Scene& scene, Request& request) {
+void Clients::note_timeout(Scene& scene, Request& request) {
+  scene.tell(Event::Kind::RequestTimedOut, request.at).request = request.id;
+  request.in_doubt = true;
+  request.timeouts = std::exchange(request.silent, request.at) == request.at ? request.timeouts + 1 : 1;
+  scene.count(Fault::LateAnswer);
+}
+
+std::optional<ClientMessage> Clients::in_flight(const Scene& scene, const Due& due) const {
+  if (due.kind != Due::Kind::Ask && due.kind != Due::Kind::Answer) return std::nullopt;
+  const Request& request = requests_[due.subject];
+  const bool is_reply = due.kind == Due::Kind::Answer;
+  const bool is_awaited = request.attempts == due.number || (is_reply && request.has_answer());
+  const bool has_left = due.time_us - scene.config().client_latency_us(request.at) <= scene.now_us();
+  if (request.state != RequestState::Waiting || !is_awaited || !has_left) return std::nullopt;
+  return ClientMessage{request.id, is_reply};
+}
+
+void Clients::lose_reply(std::uint64_t id) {
+  Request& request = requests_.edit(static_cast<std::size_t>(id - 1));
+  request.answered_by = raft::kNone;
+  request.has_expired = false;
+}
+
+void Clients::retry_now(Scene& scene, std::uint64_t id) {
+  Request& request = requests_.edit(static_cast<std::size_t>(id - 1));
+  if (scene.now_us() < request.asked_us) {
+    --request.attempts;  // it has not left
+    return ask(scene, request, request.at, 0);
+  }
+  note_timeout(scene, request);
+  try_again(scene, request, false);
+}
+
+void Clients::try_again(Scene& scene, Request& request, bool backs_off) {
   const std::size_t members = scene.size();
   request.redirects = 0;
   const raft::NodeId neighbour(request.at.value() % members + 1);
@@ -300,7 +329,7 @@ void Clients::try_again(Scene& scene, Request& request) {
       --request.turns_left;
     }
   }
-  ask(scene, request, next, retry_pause(request.attempts));
+  ask(scene, request, next, backs_off ? retry_pause(request.attempts) : 0);
 }
 
 std::size_t Clients::requests_in(RequestState state) const {

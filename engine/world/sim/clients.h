@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -49,6 +50,13 @@ class Clients {
   void on_answer(Scene& scene, const Due& due);
   void on_timeout(Scene& scene, const Due& due);
 
+  // The message that `due` will deliver. Returns nullopt if it has not left yet, or nobody waits for it any more.
+  std::optional<ClientMessage> in_flight(const Scene& scene, const Due& due) const;
+  // The reply to this request will not arrive.
+  void lose_reply(std::uint64_t id);
+  // Ends the wait for a reply, or the pause before the next attempt. REQUIRES: the request is open.
+  void retry_now(Scene& scene, std::uint64_t id);
+
   // The request that has reached its member. Returns null if the client no longer waits for that attempt.
   const Request* arrived(const Due& due) const;
   // Hands the request to the member. REQUIRES: arrived(due), at `replica`.
@@ -67,7 +75,8 @@ class Clients {
   void go_on_with_load(Scene& scene, const Request& request) const;
   static void ask(Scene& scene, Request& request, raft::NodeId node, TimeUs pause_us);
   void send_result(Scene& scene, const Request& request);
-  void try_again(Scene& scene, Request& request);
+  static void note_timeout(Scene& scene, Request& request);
+  void try_again(Scene& scene, Request& request, bool backs_off = true);
   void finish(Scene& scene, Request& request, RequestState state);
 
   static constexpr std::uint64_t kFirstClient = 1;

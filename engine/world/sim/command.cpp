@@ -38,6 +38,18 @@ bool is_about_message(Command::Kind kind) {
   return (kind >= Kind::Drop && kind <= Kind::Deliver) || kind == Kind::Decide;
 }
 
+bool is_about_client(const Command& command) { return command.request != 0 || command.reply != 0; }
+
+bool stands_in_for_time(const Command& command) {
+  using Kind = Command::Kind;
+  if (command.kind == Kind::Deliver) return command.at_once || is_about_client(command);
+  return command.kind >= Kind::Heartbeat && command.kind <= Kind::Retry;
+}
+
+bool is_move(const Command& command) {
+  return stands_in_for_time(command) || is_about_client(command) || command.kind == Command::Kind::DropAll;
+}
+
 bool is_operation(Command::Kind kind) {
   using Kind = Command::Kind;
   return kind == Kind::AddServer || kind == Kind::RemoveServer || kind == Kind::Configure;
@@ -92,6 +104,10 @@ std::string main_part(const Command& command, const Names& names) {
     }
     case Kind::Read:
       return text(' ', command.key, " (", name_of_read(command.mode), ')');
+    case Kind::Drop:
+    case Kind::Deliver:
+      if (command.reply != 0) return text(" the reply to request ", command.reply);
+      return command.request != 0 ? text(" request ", command.request) : text(" message ", command.message);
     case Kind::AddServer:
     case Kind::RemoveServer:
       return command.node == raft::kNone ? "" : who;

@@ -189,10 +189,10 @@ struct Command {
     Timeout,    // node's election timer runs out now
     Transfer,   // node, a leader, transfers leadership to peer
     SetLink,    // sets the links from `node` to `peer` to `link`; kNone stands for every member
-    Drop,       // `message`, in flight, is lost
+    Drop,       // `message`, in flight, is lost; or a client's `request` or its `reply`
     Delay,      // `message` arrives `delay_us` later than planned
     Duplicate,  // another copy of `message` is sent now
-    Deliver,    // `message` arrives now
+    Deliver,    // `message` arrives now; or a client's `request` or its `reply`
     Drift,      // node's clock runs `drift_ppm` faster; negative: slower; -1'000'000: it stops
     Jump,       // node's clock jumps forward by `delay_us`
     Wipe,       // node, crashed, loses its disk: it will start as a new machine under its old name
@@ -208,6 +208,11 @@ struct Command {
     Configure,     // node is restarted with `settings`; kNone: every server, one after the other
     Decide,        // when `message` arrives, its receiver does as `choice` says
     TearWrite,     // node loses power during its next sync of entries, whose last record is torn
+    DropAll,       // every message in flight is lost, those of clients too
+    Heartbeat,     // node, a leader, sends its heartbeats now
+    CheckQuorum,   // node, a leader, checks now whether it has heard from a majority
+    FinishSync,    // the sync of node's disk ends now
+    Retry,         // the client stops waiting for the reply to `request`, and sends it again
   };
   Kind kind = Kind::HealAll;
   raft::NodeId node{};
@@ -249,10 +254,14 @@ struct Command {
   std::vector<NewSetting> settings{};
   Choice choice{};             // Decide
   Judged judged = Judged::No;  // Decide
+  // Deliver: the message overtakes those ahead of it on its link, and is handled in the same step.
+  bool at_once = false;
+  std::uint64_t request = 0;  // Drop, Deliver, Retry: see Request::id
+  std::uint64_t reply = 0;    // Drop, Deliver: the reply to this request
 
   friend bool operator==(const Command&, const Command&) = default;
 };
-inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::Kind::TearWrite) + 1;
+inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::Kind::Retry) + 1;
 
 // The default name, "S3"; "the leader" for a stand-in. Texts for users take Names::of() instead.
 std::string name(raft::NodeId node);
@@ -262,6 +271,12 @@ bool can_fail(storage::DiskOp call, storage::DiskFault fault);
 bool is_of_clients(Command::Kind kind);
 // True if the command names a message in flight.
 bool is_about_message(Command::Kind kind);
+// True if the command names a client's request or its reply instead.
+bool is_about_client(const Command& command);
+// True if the command does what the network or a timer would do later. Its step then goes on like any other.
+bool stands_in_for_time(const Command& command);
+// True for those, and for the other commands that exist for a paused cluster: DropAll, and Drop for a client.
+bool is_move(const Command& command);
 // True for AddServer, RemoveServer and Configure, which take several steps.
 bool is_operation(Command::Kind kind);
 const char* describe(Command::Kind kind);  // the word in scenarios: "crash", "heal_all", ...

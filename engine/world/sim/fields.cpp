@@ -157,6 +157,9 @@ constexpr Field kDelay = time_field<&Command::delay_us>("delay_us", "delay", kMa
 
 // The network.
 constexpr Field kMessage = number_field<&Command::message>("message", "message", Type::Number, 0, kExact);
+constexpr Field kAtOnce = truth_field<&Command::at_once>("at_once", "at_once");
+constexpr Field kRequest = number_field<&Command::request>("request", "request", Type::Number, 1, kExact);
+constexpr Field kReply = number_field<&Command::reply>("reply", "reply", Type::Number, 1, kExact);
 constexpr std::array kRoles{means("follower", raft::Role::Follower),
                             means("candidate", raft::Role::Candidate), means("leader", raft::Role::Leader)};
 constexpr std::array kReplies{means("reject", 0), means("accept", 1)};
@@ -371,11 +374,21 @@ ActionRow make_row(Kind kind) {
                {&kBandwidth, kFree, "Bytes/s (0: unlimited)", ", {bytes_per_second} bytes a second",
                 ". It carries {bytes_per_second} bytes a second, so messages queue up"}}};
     case Kind::Drop:
-      return {"drop", {message}, " message {message}"};
+      return {"drop", {message, {&kRequest, kFree}, {&kReply, kFree}}};
+    case Kind::DropAll:
+      return {"drop_all", {}, "", "All messages in flight are lost.", "They were dropped on purpose."};
+    case Kind::Heartbeat:
+      return {"heartbeat", {node}, " {node}", "{node} is told to send its heartbeats now."};
+    case Kind::CheckQuorum:
+      return {"check_quorum", {node}, " {node}", "{node} is told to check its quorum now."};
+    case Kind::FinishSync:
+      return {"finish_sync", {node}, " {node}", "{node}'s disk finishes its sync."};
+    case Kind::Retry:
+      return {"retry", {{&kRequest, kNeeded}}, " request {request}"};
     case Kind::Duplicate:
       return {"duplicate", {message}, " message {message}"};
     case Kind::Deliver:
-      return {"deliver", {message}, " message {message}"};
+      return {"deliver", {message, {&kAtOnce, kFree}, {&kRequest, kFree}, {&kReply, kFree}}};
     case Kind::Delay:
       return {"delay", {{&kDelay, kNeeded, "Delay"}, message}, " message {message} by {delay_us} us"};
     case Kind::Drift:

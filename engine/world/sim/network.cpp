@@ -98,6 +98,11 @@ void Network::change(const Command& command) {
     case Kind::Configure:
     case Kind::Decide:
     case Kind::TearWrite:
+    case Kind::DropAll:
+    case Kind::Heartbeat:
+    case Kind::CheckQuorum:
+    case Kind::FinishSync:
+    case Kind::Retry:
       CHECK(false, describe(command.kind), " does not change links");
   }
 }

@@ -112,6 +112,9 @@ class PacketNetwork {
   // Executes Drop, Delay, Duplicate or Deliver. REQUIRES: the packet is in flight.
   template <class Host>
   void act(Host& host, const Command& command);
+  // Makes the packet of a Deliver arrive in this call, ahead of all others. The result is that of arrive().
+  template <class Host>
+  Iterator overtake(Host& host, const Command& deliver);
   // Whether the packet has reached the end of a clogged link. Delay and Deliver then make no sense.
   bool waits_at_clog(const Packet<Payload>& packet, TimeUs now_us) const {
     return link_of(packet).clogged && packet.deliver_us <= now_us;

@@ -181,6 +181,15 @@ auto PacketNetwork<Payload>::arrive(Host& host, std::uint64_t id, std::uint64_t 
 
 template <class Payload>
 template <class Host>
+auto PacketNetwork<Payload>::overtake(Host& host, const Command& deliver) -> Iterator {
+  act(host, deliver);
+  Packet<Payload>& packet = packets_.at(deliver.message);
+  packet.deliver_us = host.now_us();
+  return arrive(host, packet.id, ++packet.ticket, packet.deliver_us);
+}
+
+template <class Payload>
+template <class Host>
 void PacketNetwork<Payload>::act(Host& host, const Command& command) {
   const auto at = packets_.find(command.message);
   Packet<Payload>& packet = at->second;

@@ -2,6 +2,7 @@
 // Clients' requests and their results. Each request has its own session (kv::Command), so a write takes effect only
 // once even if it is retried.
 
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
@@ -81,6 +82,13 @@ struct Request {
   // True if it promises to see everything that was acknowledged before it was sent.
   bool is_linearizable() const { return !is_read() || mode != member::ReadMode::Serializable; }
 };
+// A request on its way to Request::at, or the reply on its way back.
+struct ClientMessage {
+  std::uint64_t request = 0;
+  bool is_reply = false;
+  friend auto operator<=>(const ClientMessage&, const ClientMessage&) = default;
+};
+
 // "write x=5", "delete x", "swap x from 5 to 6", "read x (lease)"
 std::string describe(const Request& request);
 // The result of a read: its value, or "nothing".

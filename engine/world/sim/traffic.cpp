@@ -207,6 +207,11 @@ void Traffic::end_streams(Scene& scene, raft::NodeId from, raft::NodeId to) {
   network_.abort_if(host, ends, LossReason::ConnectionEnded);
 }
 
+Flights::const_iterator Traffic::overtake(Scene& scene, const Command& deliver) {
+  Host host(*this, scene);
+  return network_.overtake(host, deliver);
+}
+
 void Traffic::act(Scene& scene, const Command& command) {
   Host host(*this, scene);
   network_.act(host, command);

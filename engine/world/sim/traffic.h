@@ -69,6 +69,8 @@ class Traffic {
 
   // Carries out Drop, Delay, Duplicate or Deliver. REQUIRES: the message is in flight.
   void act(Scene& scene, const Command& command);
+  // Carries out Deliver with `at_once`. The result is that of arrive().
+  Flights::const_iterator overtake(Scene& scene, const Command& deliver);
   // Changes the network, see Network::change().
   void change_network(Scene& scene, const Command& command);
   // Whether healing as `command` says ends a delay by hand.

@@ -125,6 +125,12 @@ class World : private Scene {
   // memory to itself once the messages have arrived here.
   std::size_t bytes_in_flight() const { return traffic_.bytes(); }
   const RequestList& requests() const { return clients_.requests(); }
+  // The requests and replies in flight, sorted by request.
+  std::vector<ClientMessage> client_messages() const;
+  // True if the message has reached the end of its link, and waits there or in its receiver's queue.
+  bool is_held(const Flight& flight) const {
+    return has_arrived(flight) || traffic_.waits_at_clog(*this, flight);
+  }
   std::size_t requests_in(RequestState state) const { return clients_.requests_in(state); }
   // See Clients::apply_queue().
   const ApplyQueue* apply_queue(raft::NodeId node) const { return clients_.apply_queue(node); }
@@ -270,6 +276,21 @@ class World : private Scene {
   void report(Replica& replica, const Due& due);
   base::Status check_message(const Command& command) const;
   bool waits_for_turn(const Flight& flight) const;
+  bool has_arrived(const Flight& flight) const;
+
+  // moves.cpp: commands that do the work of the network, a timer or a disk
+  base::Status check_move(const Command& command) const;
+  base::Status check_client_message(const Command& command) const;
+  raft::NodeId receiver_of(const Command& deliver) const;
+  void make_move(const Command& command);
+  void deliver_at_once(const Command& command);
+  void deliver_client_message(const Command& command);
+  void lapse_leader_contact(Replica& replica);
+  void drop_client_message(const ClientMessage& message);
+  void drop_all();
+  void finish_sync_early(Replica& replica);
+  // Does the member's work that is due at this instant and has no cause of its own.
+  void catch_up(Replica& replica);
 
   // choices.cpp
   base::Status check_choice(const Command& command) const;

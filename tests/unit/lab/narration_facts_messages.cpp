@@ -158,8 +158,6 @@ constexpr Sentence kMessages[] = {
     {"A copy of {S}'s {*} is sent.", names_its_message<Kind::Duplicate>},
     {"Networks duplicate messages, and Raft must tolerate it.",
      [](const Said& s) { return acted(s.after, Kind::Duplicate); }},
-    {"{S}'s {*} is delivered immediately.",
-     [](const Said& s) { return names_its_message<Kind::Deliver>(s) && fate_of(s) == Fate::Arrives; }},
     {"{S}'s {*} is expedited.", names_its_message<Kind::Deliver>},
     {"That message is {S}'s {*}.",
      [](const Said& s) {

@@ -18,6 +18,7 @@ raftarium_test(
     linearizability_test.cpp
     liveness_test.cpp
     membership_test.cpp
+    moves_test.cpp
     nemesis_test.cpp
     network_test.cpp
     reads_test.cpp

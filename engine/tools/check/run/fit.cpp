@@ -12,6 +12,8 @@ namespace {
 
 using sim::Command;
 
+constexpr const char* kByHand = "a program's timers, clients and network cannot be operated by hand";
+
 // Why a program can take no action of this kind, or null if it can.
 const char* misfit_of_kind(Command::Kind kind) {
   using Kind = Command::Kind;
@@ -34,6 +36,12 @@ const char* misfit_of_kind(Command::Kind kind) {
       return "a program has its own settings";
     case Kind::Decide:
       return "a program makes its own decisions";
+    case Kind::DropAll:
+    case Kind::Heartbeat:
+    case Kind::CheckQuorum:
+    case Kind::FinishSync:
+    case Kind::Retry:
+      return kByHand;
     case Kind::SetProcess:
       return "a program has its own speed; use pause or drift";
     case Kind::Put:
@@ -89,6 +97,7 @@ bool moves_clocks(const Command& command) {
 }
 
 constexpr CommandMisfit kCommandMisfits[] = {
+    {sim::is_move, kByHand},
     {has_disk_faults, "a program's disk has only sync_min_us and sync_mean_us"},
     {[](const Command& command) { return !command.fence.empty(); }, "the workload lin-kv has no fence"},
     {[](const Command& command) { return command.mode != member::ReadMode::Linearizable; },

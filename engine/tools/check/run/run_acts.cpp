@@ -224,6 +224,11 @@ void Run::execute(const sim::Command& command) {
     case Act::Configure:
     case Act::Decide:
     case Act::TearWrite:
+    case Act::DropAll:
+    case Act::Heartbeat:
+    case Act::CheckQuorum:
+    case Act::FinishSync:
+    case Act::Retry:
     case Act::SetProcess:
       CHECK(false, "check_fit() must refuse ", sim::describe(command.kind));
   }

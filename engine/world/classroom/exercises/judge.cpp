@@ -390,7 +390,8 @@ base::Result<Work> perform(const Exercise& exercise, const Sample& sample) {
         if (timeline.now_us() >= end_us)
           return fail("its condition never became true: " + act.when->why_not(left));
         timeline.step_event();
-        if (const auto message = act.when->pull(timeline.world(), left); message && command.message == 0)
+        if (const auto message = act.when->pull(timeline.world(), left);
+            message && command.message == 0 && !sim::is_about_client(command))
           command.message = *message;
       }
     }

@@ -206,6 +206,7 @@ void read_moment(json::FieldReader& reader, const json::Json& action, const std:
 // The action must name a message by its number, or be triggered by one.
 void check_message(json::FieldReader& reader, const std::string& path, const Action& action) {
   if (!sim::is_about_message(action.command.kind) || action.command.message != 0) return;
+  if (sim::is_about_client(action.command)) return;
   if (action.when && action.when->kind == Trigger::Kind::MessageSent) return;
   reader.complain(
       path,

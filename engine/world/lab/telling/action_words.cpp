@@ -16,7 +16,7 @@ namespace {
 using ActionKind = sim::Command::Kind;
 
 // The keys of the other kinds are English already.
-constexpr std::array<std::pair<ActionKind, std::string_view>, 21> kActionNames{
+constexpr std::array<std::pair<ActionKind, std::string_view>, 24> kActionNames{
     {{ActionKind::Put, "write"},
      {ActionKind::Load, "client load"},
      {ActionKind::HealAll, "heal all"},
@@ -27,6 +27,9 @@ constexpr std::array<std::pair<ActionKind, std::string_view>, 21> kActionNames{
      {ActionKind::Delay, "delay message"},
      {ActionKind::Duplicate, "duplicate message"},
      {ActionKind::Deliver, "deliver message"},
+     {ActionKind::DropAll, "drop all messages"},
+     {ActionKind::CheckQuorum, "check quorum"},
+     {ActionKind::FinishSync, "finish sync"},
      {ActionKind::Drift, "clock drift"},
      {ActionKind::Jump, "clock jump"},
      {ActionKind::SetDisk, "set disk"},

@@ -31,17 +31,6 @@ bool is_first_turned_away(const sim::World& world, const sim::Event& event) {
   return &*first == &event && world.faults().of(sim::Fault::NetworkFull) == static_cast<std::uint64_t>(now);
 }
 
-std::string why_lost(const sim::World& world, const sim::Event& event) {
-  switch (event.loss) {
-    case sim::LossReason::ReceiverDown:
-      return text(world.name(event.peer), " is down.");
-    case sim::LossReason::Dropped:
-      return "The network dropped it.";
-    default:
-      return text("Because ", describe(event.loss), ".");
-  }
-}
-
 std::string entry_of_write(const sim::Request& write) {
   if (write.effect_index() == write.index) return text("It is entry ", write.index, " of the log");
   return text("It took effect as entry ", write.effect_index(), " of the log. Entry ", write.index,
@@ -74,13 +63,15 @@ std::string about_earlier_attempts(const sim::World& world, const sim::Request& 
   return "";
 }
 
-const char* about_retry(const sim::Request& request) {
-  if (request.is_read()) return "A read changes nothing, so it is safe to retry.";
-  if (!request.no_session)
-    return "Same session and sequence number: it takes effect at most once, however often it is sent.";
-  return request.kind == sim::Request::Kind::Swap
-             ? "It has no session: if an earlier attempt takes effect, the store may reject the retry."
-             : "It has no session: if an earlier attempt takes effect as well, it takes effect twice.";
+// A move by hand and its immediate result share one line.
+bool is_told_elsewhere(const sim::World& world, const sim::Event& event) {
+  using Kind = sim::Event::Kind;
+  const sim::Event& first = world.events().front();
+  if (first.kind != Kind::Acted || !sim::stands_in_for_time(*first.command)) return false;
+  const sim::Command& move = *first.command;
+  if (event.kind == Kind::Acted) return move.reply != 0;
+  if (event.kind == Kind::Lost || event.kind == Kind::SnapshotPart) return event.message_id == move.message;
+  return move.kind == sim::Command::Kind::Retry;
 }
 
 std::string about_torn_entries(const sim::Event& crash) {
@@ -119,13 +110,8 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
                            event.message_type == raft::MessageType::MsgVote;
       // A drop is told as an action.
       if (!matters || event.loss == sim::LossReason::TakenOff) return std::nullopt;
-      const bool connected = world.network().connected(event.node, event.peer);
-      const std::string why = event.loss == sim::LossReason::LinkCut
-                                  ? text("The link ", world.name(event.node), "→", world.name(event.peer),
-                                         connected ? " was cut when it was sent." : " is cut.")
-                                  : why_lost(world, event);
       return Told{message_text(world, event.node, event.peer, event.message_type, false) + " is lost.",
-                  why};
+                  why_lost(world, event)};
     }
     case Kind::RequestSent: {
       const sim::Request& request = world.requests()[event.request - 1];
@@ -235,6 +221,7 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
 
 std::optional<Mark::Kind> mark_kind(const sim::Command& command) {
   using Act = sim::Command::Kind;
+  if (sim::stands_in_for_time(command)) return std::nullopt;
   switch (command.kind) {
     case Act::Put:
     case Act::Delete:
@@ -280,6 +267,30 @@ bool turns(const sim::World& world, const sim::Event& event) {
 }
 
 }  // namespace
+
+std::string why_lost(const sim::World& world, const sim::Event& event) {
+  switch (event.loss) {
+    case sim::LossReason::LinkCut:
+      return text(
+          "The link ", world.name(event.node), "→", world.name(event.peer),
+          world.network().connected(event.node, event.peer) ? " was cut when it was sent." : " is cut.");
+    case sim::LossReason::ReceiverDown:
+      return text(world.name(event.peer), " is down.");
+    case sim::LossReason::Dropped:
+      return "The network dropped it.";
+    default:
+      return text("Because ", describe(event.loss), ".");
+  }
+}
+
+const char* about_retry(const sim::Request& request) {
+  if (request.is_read()) return "A read changes nothing, so it is safe to retry.";
+  if (!request.no_session)
+    return "Same session and sequence number: it takes effect at most once, however often it is sent.";
+  return request.kind == sim::Request::Kind::Swap
+             ? "It has no session: if an earlier attempt takes effect, the store may reject the retry."
+             : "It has no session: if an earlier attempt takes effect as well, it takes effect twice.";
+}
 
 std::string names(const sim::World& world, const std::vector<raft::NodeId>& nodes) {
   std::string list;
@@ -383,6 +394,8 @@ Topic topic_of(const sim::World& world, const sim::Event& event) {
   using Kind = sim::Event::Kind;
   switch (event.kind) {
     case Kind::Acted:
+      if (event.command->kind == sim::Command::Kind::Retry) return Topic::Retry;
+      if (sim::stands_in_for_time(*event.command)) return Topic::Detail;
       if (event.command->kind == sim::Command::Kind::Load) return Topic::Load;
       if (event.command->kind == sim::Command::Kind::Crash) return Topic::Crash;
       if (event.command->kind == sim::Command::Kind::Restart) return Topic::Restart;
@@ -419,8 +432,10 @@ void add_subject(const sim::World& world, const sim::Event& event, StoryLine& li
   line.index = event.kind == Kind::SnapshotMade || line.topic == Topic::Crash ? event.message_index
                                                                               : event.raft.entry.index;
   line.request = line.topic == Topic::Request ? world.requests().size() : event.request;
+  if (line.topic == Topic::Retry && event.command != nullptr) line.request = event.command->request;
   line.peer = event.raft.peer;
-  if (line.topic == Topic::Request && line.node == raft::kNone) line.node = world.requests().back().at;
+  if (line.request != 0 && line.node == raft::kNone)
+    line.node = world.requests()[static_cast<std::size_t>(line.request - 1)].at;
   if (line.topic == Topic::PreVote || line.topic == Topic::Election)
     line.is_futile = !shortfall_of_reach(world, line.node).empty();
   if (line.topic == Topic::Restart && world.member(line.node).running()) {
@@ -434,7 +449,7 @@ void add_subject(const sim::World& world, const sim::Event& event, StoryLine& li
 std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
   std::vector<StoryLine> lines;
   for (const sim::Event& event : world.events()) {
-    if (memory.is_retry(world, event)) continue;
+    if (memory.is_retry(world, event) || is_told_elsewhere(world, event)) continue;
     const Line line = about(world, memory, event);
     if (!line) continue;
     const raft::NodeId node = event.kind == sim::Event::Kind::Raft ? event.raft.node : event.node;

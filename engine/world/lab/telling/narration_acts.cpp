@@ -297,6 +297,7 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
     case Kind::Delay:
     case Kind::Duplicate:
     case Kind::Deliver:
+    case Kind::Retry:
     case Kind::Decide:
       return about_message_action(world, command);
     case Kind::Partition: {

@@ -47,9 +47,88 @@ Told about_delivery(const sim::World& world, const sim::Flight& flight, const st
   const bool is_lost = flight.fate != sim::LossReason::None || link.cut;
   if (flight.deliver_us > world.now_us() || (link.clogged && !is_lost))
     return {message + " is expedited.", "It still has to wait in the link's queue."};
-  if (is_lost || world.process(flight.to()) == sim::ProcessState::Crashed)
-    return {message + " is expedited.", "It will still be lost."};
-  return {message + " is delivered immediately.", ""};
+  const bool is_down = world.process(flight.to()) == sim::ProcessState::Crashed;
+  return {message + " is expedited.", is_lost || is_down ? "It will still be lost." : ""};
+}
+
+const sim::Event* event_of(const sim::World& world, sim::Event::Kind kind, std::uint64_t message) {
+  const auto found = std::ranges::find_if(
+      world.events(), [&](const sim::Event& e) { return e.kind == kind && e.message_id == message; });
+  return found == world.events().end() ? nullptr : &*found;
+}
+
+std::string message_text(const sim::World& world, const sim::Event& event) {
+  const bool arrives = event.kind != sim::Event::Kind::Lost;
+  return lab::message_text(world, arrives ? event.peer : event.node, arrives ? event.node : event.peer,
+                           event.apparent_type(), event.message_reject);
+}
+
+// Votes, new terms, commits and repairs have lines of their own.
+std::string about_handling(const sim::World& world, const sim::Event& arrival) {
+  using Type = raft::MessageType;
+  const std::string receiver = world.name(arrival.node);
+  for (const sim::Event& e : world.events()) {
+    if (e.kind == sim::Event::Kind::Raft && e.raft.kind == raft::Event::Kind::MessageIgnored)
+      return text(receiver, " ignores it. ", because(e.raft.refusal));
+    if (e.kind != sim::Event::Kind::Sent || e.message_type != Type::MsgAppResp || e.peer != arrival.peer)
+      continue;
+    if (arrival.message_type != Type::MsgApp) continue;
+    if (world.member(arrival.peer).status().hard_state.term < e.term)
+      return receiver + " rejects it, because it is from an older term.";
+    if (e.message_reject) return receiver + " rejects it.";
+    if (e.message_index.is_zero()) return "";
+    return text(receiver, " replies that its log matches through index ", e.message_index, ".");
+  }
+  if (arrival.message_type != Type::MsgAppResp || arrival.message_reject) return "";
+  for (const raft::ProgressView& peer : world.member(arrival.node).status().progress) {
+    if (peer.id == arrival.peer)
+      return text(receiver, "'s matchIndex for ", world.name(peer.id), " is ", peer.match, ".");
+  }
+  return "";
+}
+
+Told about_delivery_at_once(const sim::World& world, std::uint64_t id) {
+  using Kind = sim::Event::Kind;
+  if (const sim::Event* lost = event_of(world, Kind::Lost, id))
+    return {message_text(world, *lost) + " is lost.", why_lost(world, *lost)};
+  if (const sim::Event* arrival = event_of(world, Kind::Delivered, id))
+    return {message_text(world, *arrival) + " arrives.", about_handling(world, *arrival)};
+  if (const sim::Event* part = event_of(world, Kind::SnapshotPart, id))
+    return {text("Chunk ", part->part, " of ", message_text(world, *part), " arrives."), ""};
+  const sim::Flight& flight = world.flights().at(id);
+  const std::string receiver = world.name(flight.to());
+  return {lab::message_text(world, flight.from(), flight.to(), raft::apparent_type(flight.message),
+                            flight.message.reject) +
+              " has to wait.",
+          world.network().link(flight.from(), flight.to()).clogged ? "Its link is holding messages."
+          : world.process(flight.to()) == sim::ProcessState::Paused
+              ? receiver + " is paused."
+              : receiver + " is busy with earlier work."};
+}
+
+Told about_client_message(const sim::World& world, const sim::Command& command) {
+  const sim::Request& request =
+      world.requests()[static_cast<std::size_t>(std::max(command.request, command.reply) - 1)];
+  const std::string what = request_text(request);
+  const std::string server = world.name(request.at);
+  if (command.kind == sim::Command::Kind::Retry)
+    return {text("The client stops waiting, and retries ", what, " at ", server, "."),
+            about_retry(request)};
+  if (command.reply != 0) {
+    return {text(server, "'s reply to ", what, " is lost."),
+            request.applied_as.is_zero() ? "The client waits in vain until it retries."
+                                         : "The write has taken effect, but the client cannot know that."};
+  }
+  if (command.kind == sim::Command::Kind::Drop)
+    return {text("The client's ", what, " is lost on its way to ", server, "."),
+            "The client waits in vain until it retries."};
+  if (world.process(request.at) != sim::ProcessState::Running)
+    return {text("The client's ", what, " is lost on its way to ", server, "."),
+            obstacle_at(world, request.at, request)};
+  return {text("The client's ", what, " reaches ", server, "."),
+          request.has_answer() && !request.is_linearizable()
+              ? server + " answers from its own state machine, and asks nobody."
+              : ""};
 }
 
 }  // namespace
@@ -82,19 +161,19 @@ std::string describe_last(const sim::World& world, const sim::Command& command) 
     return of_message(message_text(world, m.from, m.to, m.type, m.reject));
   }
   for (const sim::Event& e : world.events()) {
-    if (command.message != 0 && e.kind == sim::Event::Kind::Lost && e.message_id == command.message)
-      return of_message(message_text(world, e.node, e.peer, e.message_type, e.message_reject));
+    if (command.message != 0 && e.kind != sim::Event::Kind::Sent && e.message_id == command.message)
+      return of_message(message_text(world, e));
   }
   return action_in_words(command, world.config().names);
 }
 
 Told about_message_action(const sim::World& world, const sim::Command& command) {
   using Kind = sim::Command::Kind;
+  if (sim::is_about_client(command)) return about_client_message(world, command);
+  if (command.at_once) return about_delivery_at_once(world, command.message);
   if (command.kind == Kind::Drop) {
-    const auto lost = std::find_if(world.events().begin(), world.events().end(), [&](const sim::Event& e) {
-      return e.kind == sim::Event::Kind::Lost && e.message_id == command.message;
-    });
-    CHECK(lost != world.events().end(), "message ", command.message, " was dropped without an event");
+    const sim::Event* lost = event_of(world, sim::Event::Kind::Lost, command.message);
+    CHECK(lost != nullptr, "message ", command.message, " was dropped without an event");
     return {
         message_text(world, lost->node, lost->peer, lost->message_type, lost->message_reject) + " is lost.",
         "It was dropped on purpose."};

@@ -43,6 +43,10 @@ std::string message_text(const sim::World& world, raft::NodeId from, raft::NodeI
                          raft::MessageType type, bool rejects);
 // Names the message of a refused action. Empty if the action has none, or if the message is gone.
 std::string which_message(const sim::World& world, const sim::Command& command);
+// REQUIRES: the event is the loss of a message.
+std::string why_lost(const sim::World& world, const sim::Event& event);
+// What another attempt of the request can do.
+const char* about_retry(const sim::Request& request);
 // The result of a read, and how fresh it is.
 Told about_read(const sim::World& world, const sim::Request& read);
 // Whether its result lacks a write that was acknowledged before it began.

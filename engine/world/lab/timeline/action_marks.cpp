@@ -1,6 +1,8 @@
 #include "lab/timeline/action_marks.h"
 
 #include <algorithm>
+#include <map>
+#include <tuple>
 #include <utility>
 
 namespace raftarium::lab {
@@ -21,24 +23,42 @@ raft::NodeId stand_in_for(const sim::Command& command, const sim::World& world) 
   return raft::kNone;
 }
 
-// Messages get other numbers in another run, so the action waits for the same one of its type on its link.
-void wait_for_message(Action& action, const Records<TracedMessage>& messages) {
-  const auto found = std::find_if(messages.begin(), messages.end(), [&](const TracedMessage& message) {
-    return message.id == action.command.message;
-  });
-  if (found == messages.end() || messages.front().id > 1) {
+struct Sending {
+  Trigger trigger;
+  sim::TimeUs time_us = 0;
+};
+using Sendings = std::map<std::uint64_t, std::optional<Sending>>;  // by message
+
+// Messages get other numbers in another run, so an action waits for the same one of its type on its link.
+Sendings sendings_in(const Journal& journal, const Records<TracedMessage>& messages) {
+  Sendings sendings;
+  for (const JournalItem& item : journal) {
+    if (item.command.message != 0) sendings.try_emplace(item.command.message);
+  }
+  if (sendings.empty() || messages.empty() || messages.front().id > 1) return sendings;
+  std::map<std::tuple<raft::NodeId, raft::NodeId, raft::MessageType>, std::uint32_t> counts;
+  for (const TracedMessage& message : messages) {
+    if (message.id > sendings.rbegin()->first) break;
+    const std::uint32_t nth = ++counts[{message.from, message.to, message.type}];
+    if (const auto wanted = sendings.find(message.id); wanted != sendings.end()) {
+      wanted->second = {{.kind = Trigger::Kind::MessageSent,
+                         .node = message.from,
+                         .peer = message.to,
+                         .message_type = message.type,
+                         .nth = nth},
+                        message.sent_us};
+    }
+  }
+  return sendings;
+}
+
+void wait_for_message(Action& action, const std::optional<Sending>& sending) {
+  if (!sending) {
     action.skip = "its message cannot be identified in another run";
     return;
   }
-  const auto nth = std::count_if(messages.begin(), found + 1, [&](const TracedMessage& message) {
-    return message.from == found->from && message.to == found->to && message.type == found->type;
-  });
-  action.when = Trigger{.kind = Trigger::Kind::MessageSent,
-                        .node = found->from,
-                        .peer = found->to,
-                        .message_type = found->type,
-                        .nth = static_cast<std::uint32_t>(nth)};
-  action.at_us -= found->sent_us;
+  action.when = sending->trigger;
+  action.at_us -= sending->time_us;
   action.command.message = 0;
   action.follows = action.follows.value_or(sim::Place{});  // only timed actions come first by default
 }
@@ -69,7 +89,7 @@ void insert_by_hand(ListedMark own, std::uint32_t precedes, std::vector<ListedMa
 void ActionLog::before(const JournalItem& item, const sim::World& world) {
   contexts_[item.step] = {stand_in_for(item.command, world),
                           world.places().current(item.time_us).after_actions(0),
-                          world.first_action_due(item.time_us)};
+                          world.first_action_due(item.time_us), world.moments() + 1};
 }
 
 bool ActionLog::note(const sim::World& world) {
@@ -80,7 +100,8 @@ bool ActionLog::note(const sim::World& world) {
     has_action = has_action || is_done || event.action != 0;
     if (event.action != 0) {
       last = &results_[event.action];
-      *last = {world.steps(), world.now_us(), event.node, is_done ? "" : event.error().reason()};
+      *last = {world.steps(), world.now_us(), event.node, is_done ? "" : event.error().reason(),
+               world.moments()};
     } else if (last != nullptr && event.kind == sim::Event::Kind::ActRefused) {
       last->why = event.error().reason();
     }
@@ -109,18 +130,21 @@ std::vector<ActionMark> ActionLog::marks(const Scenario& scenario, const Journal
       mark.state = ActionMark::State::Done;
       mark.why = result->second.why;
       mark.node = result->second.node;
+      mark.event = result->second.event;
     }
     if (!mark.why.empty()) mark.state = ActionMark::State::Failed;
     listed.push_back(
         {std::move(mark), number, result != results_.end() ? result->second.step : raft::kNoLimit});
   }
+  const Sendings sendings = sendings_in(journal, messages);
   for (const JournalItem& item : journal) {
     ActionMark mark{
         {item.command, item.time_us}, item.time_us, ActionMark::State::Done, "", item.command.node};
     const Context context = contexts_.contains(item.step) ? contexts_.at(item.step) : Context{};
+    mark.event = context.event;
     if (context.stand_in != raft::kNone) mark.action.command.node = context.stand_in;
     if (!context.place.is_start()) mark.action.follows = context.place;
-    if (item.command.message != 0) wait_for_message(mark.action, messages);
+    if (item.command.message != 0) wait_for_message(mark.action, sendings.at(item.command.message));
     insert_by_hand({std::move(mark), 0, item.step + 1}, context.precedes, listed);
   }
   std::vector<ActionMark> all;

@@ -20,8 +20,9 @@ struct ActionMark {
   std::optional<sim::TimeUs>
       time_us{};  // when it took place or is due; nullopt while it waits for its trigger
   State state = State::Planned;
-  std::string why{};    // it failed
-  raft::NodeId node{};  // the server that it hit, even if the action names a stand-in; may be kNone
+  std::string why{};        // it failed
+  raft::NodeId node{};      // the server that it hit, even if the action names a stand-in; may be kNone
+  std::uint64_t event = 0;  // that it has made; 0 until it has been simulated
 };
 
 // What became of the actions on one branch, as far as it has been simulated.
@@ -45,6 +46,7 @@ class ActionLog {
     sim::TimeUs time_us = 0;
     raft::NodeId node;
     std::string why;  // empty if it took place
+    std::uint64_t event = 0;
   };
   std::map<std::uint32_t, Result> results_;  // by the action's number in the scenario
   // What an item of the journal needs to become an action that is independent of steps.
@@ -52,6 +54,7 @@ class ActionLog {
     raft::NodeId stand_in{};  // what its server was then, such as the leader; or kNone
     sim::Place place{};
     std::uint32_t precedes = 0;  // see World::first_action_due()
+    std::uint64_t event = 0;
   };
   std::map<std::uint64_t, Context> contexts_;  // by step
 };

@@ -188,7 +188,7 @@ void Run::pull_triggers() {
     const Action& action = scenario_->actions[fired.action];
     sim::Command command = action.command;
     // If the command names no message, it means the message that fired the trigger.
-    if (command.message == 0) command.message = fired.message;
+    if (command.message == 0 && !sim::is_about_client(command)) command.message = fired.message;
     schedule(world_.now_us() + action.at_us, command, static_cast<std::uint32_t>(fired.action + 1));
   }
 }

@@ -87,6 +87,24 @@ void Timeline::rewrite(Scenario scenario) {
   i.here().spacing = Impl::kRevisionSpacing;
 }
 
+bool Timeline::cancel_script(bool on_new_branch) {
+  Scenario past = script();
+  const std::size_t scripted = std::exchange(past.actions, {}).size();
+  for (const ActionMark& mark : *action_marks()) {
+    if (mark.event != 0 && mark.event <= event_count()) past.actions.push_back(mark.action);
+  }
+  if (past.actions.size() == scripted) return false;
+  past.description.clear();
+  past.expectations.clear();
+  past.moments.clear();
+  const Instant here = instant();
+  const std::optional<sim::Place> within = place();
+  on_new_branch ? revise(std::move(past), "your actions") : rewrite(std::move(past));
+  seek_event(here.event);
+  if (now_us() < here.time_us) seek_place(here.time_us, within);
+  return true;
+}
+
 void Timeline::annotate(std::string title, std::string description, std::vector<NamedMoment> moments) {
   Impl& i = *impl_;
   const std::shared_ptr<const Scenario> old = i.here().scenario;

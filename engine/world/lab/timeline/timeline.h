@@ -126,6 +126,9 @@ class Timeline {
   // Makes the current branch play `scenario` instead of its own and its commands, and goes to its beginning. Branches
   // that forked from it stay as they are. REQUIRES: no other cursor is on it.
   void rewrite(Scenario scenario);
+  // Removes the scenario's actions that are still to come, and the texts about them. The position stays. With
+  // `on_new_branch` it does so like revise(), otherwise like rewrite(). Returns false if there is none to remove.
+  bool cancel_script(bool on_new_branch);
   // Changes the texts of the scenario on all branches that play it. The position stays.
   void annotate(std::string title, std::string description, std::vector<NamedMoment> moments);
 
