@@ -18,12 +18,12 @@ raftarium_module(
     frame/progress.cpp frame/quorum.cpp frame/step_weight.cpp frame/stored_log.cpp frame/summary.cpp frame/veil.cpp
     frame/marks/callouts.cpp frame/marks/caption.cpp frame/marks/causes.cpp frame/marks/decision.cpp
     frame/marks/focus_timer.cpp frame/marks/evidence.cpp frame/marks/focus.cpp frame/marks/focus_words.cpp
-    frame/marks/disk_words.cpp frame/marks/harm.cpp frame/marks/verdicts.cpp
+    frame/marks/disk_words.cpp frame/marks/harm.cpp frame/marks/verdicts.cpp frame/waiting.cpp
     actions/acts.cpp actions/auto_speed.cpp actions/commands.cpp actions/controls.cpp actions/exports.cpp
     actions/forms.cpp actions/held_keys.cpp actions/keyboard.cpp actions/library.cpp actions/link_view.cpp
     actions/log_table.cpp actions/offers.cpp actions/offers_chance.cpp actions/palette.cpp actions/playback.cpp
     actions/script_forms.cpp actions/search_results.cpp actions/site_acts.cpp actions/round_look.cpp
-    actions/shown_callouts.cpp actions/step_look.cpp actions/suggestions.cpp actions/walk.cpp
+    actions/shown_callouts.cpp actions/step_look.cpp actions/suggestions.cpp actions/walk.cpp actions/moves.cpp
     stage/annotations.cpp stage/arrangement.cpp stage/badges.cpp stage/buttons.cpp stage/callouts.cpp stage/caption.cpp
     stage/cells.cpp stage/clients.cpp stage/ideas.cpp
     stage/input.cpp stage/keys.cpp stage/labels.cpp stage/legend.cpp stage/links.cpp
@@ -31,7 +31,7 @@ raftarium_module(
     stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_row.cpp stage/members.cpp stage/messages.cpp
     stage/offers.cpp stage/plates.cpp stage/pointers.cpp stage/regions.cpp stage/ring_layout.cpp stage/label_placer.cpp
     stage/rows.cpp stage/shapes.cpp stage/site_layout.cpp stage/sites.cpp stage/stage.cpp stage/tally.cpp
-    stage/disks.cpp stage/words.cpp stage/outlook.cpp
+    stage/disks.cpp stage/words.cpp stage/outlook.cpp stage/waiting.cpp
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/suggestions.cpp
     panels/bars/topbar.cpp panels/bars/transport.cpp
     panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp
@@ -56,7 +56,7 @@ raftarium_module(
     panels/story/properties.cpp panels/story/story.cpp
     panels/timeline/branches.cpp panels/timeline/script_editor.cpp panels/timeline/timeline.cpp
     panels/timeline/timeline_actions.cpp panels/timeline/timeline_branches.cpp panels/timeline/timeline_labels.cpp
-    panels/timeline/timeline_leaders.cpp
+    panels/timeline/timeline_leaders.cpp panels/timeline/timeline_moves.cpp
     screen/cluster_screen.cpp screen/full_screen_view.cpp screen/panel_set.cpp screen/pointing.cpp
     screen/run_preview.cpp screen/side_by_side.cpp screen/timeline_source.cpp
     experiment/answer_panel.cpp experiment/chart_panel.cpp experiment/experiment_popups.cpp
@@ -71,7 +71,7 @@ raftarium_module(
     app/activities/lesson_activity.cpp app/activities/level_activity.cpp app/activities/question_activity.cpp
     app/activities/round_card.cpp app/activities/search_activity.cpp app/activities/step_player.cpp
     app/activities/submission_activity.cpp app/activities/task_runner.cpp app/activities/turn_card.cpp
-    app/activities/replay.cpp app/activities/welcome_activity.cpp
+    app/activities/replay.cpp app/activities/taken_over.cpp app/activities/welcome_activity.cpp
     app/document/changed_settings.cpp app/document/document.cpp app/document/opener.cpp app/document/opening.cpp
     app/document/run_loader.cpp app/document/session_manager.cpp app/document/session_store.cpp app/document/sharing.cpp
     app/document/view_json.cpp app/document/view_manager.cpp app/document/workbench.cpp

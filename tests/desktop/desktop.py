@@ -286,9 +286,6 @@ def test_comes_back_with_all_branches(open_window):
 def test_comes_back_with_its_assignment(open_window):
     desktop = open_window("?set=chapter:invent_raft&turns=points")
     desktop.click("gallery.start")
-    desktop.click("hand_in.student")
-    desktop.xdotool("type", "ada")
-    desktop.click("hand_in.me")
     desktop.until("Submit", lambda s: "hand_in" in s["regions"] and not s["view"]["popup"])
     desktop.settled()
     desktop.start_again()

@@ -132,6 +132,7 @@ struct RoundProgress {
 
 struct Chrome {
   bool playing = false;
+  bool delivers_all = false;  // "Deliver all" is under way
   int speed = 0;
   double factor = 0;  // virtual seconds per real second
   bool can_share = false;

@@ -86,7 +86,8 @@ struct ExplainLine { std::string citation; };  // of a line of the story: StoryL
 struct WatchAnswer {};  // in its player
 struct OpenLaboratory { bool at_code = false; std::string subject{}; };  // of the Code tab; default: the answer's
 struct ReadChapter {};  // in the browser
-using AnswerCommand = std::variant<ExplainLine, WatchAnswer, OpenLaboratory, ReadChapter>;
+struct TakeOver {};     // leaves the player, whose steps no longer describe the run
+using AnswerCommand = std::variant<ExplainLine, WatchAnswer, OpenLaboratory, ReadChapter, TakeOver>;
 
 struct ListScript {};
 struct EditAction { std::size_t index; };  // in Frame::actions
@@ -136,6 +137,7 @@ struct WriteAnswer { std::string text; };
 struct GoToStep { std::size_t index; };
 using CardCommand = std::variant<CardButton, ChooseAnswer, WriteAnswer, GoToStep>;
 
+enum class ByHand : std::uint8_t { DeliverNext, DeliverAll, DropAll };  // with the messages that wait
 struct Undo {};
 struct Redo {};
 struct ToMoment { Direction direction; };  // that the scenario or the lesson comments on
@@ -158,9 +160,10 @@ struct Say { std::string notice; bool is_bad = false; };
 struct Steering
     : std::variant<cmd::Move, cmd::Pace, cmd::Branching, cmd::ChangeSettings, cmd::RollOutSettings,
                    cmd::RuleCommand, cmd::AnswerCommand, cmd::ScriptCommand, cmd::ViewCommand, cmd::Opening,
-                   cmd::CardCommand, cmd::Undo, cmd::Redo, cmd::ToMoment, cmd::Share, cmd::ShareExercise,
-                   cmd::Export, cmd::ToggleTheme, cmd::ToggleControls, cmd::ToggleBreakpoint,
-                   cmd::ToggleSlowMotion, cmd::Quiz, cmd::BreakThis, cmd::PlayAs, cmd::Say> {
+                   cmd::CardCommand, cmd::ByHand, cmd::Undo, cmd::Redo, cmd::ToMoment, cmd::Share,
+                   cmd::ShareExercise, cmd::Export, cmd::ToggleTheme, cmd::ToggleControls,
+                   cmd::ToggleBreakpoint, cmd::ToggleSlowMotion, cmd::Quiz, cmd::BreakThis, cmd::PlayAs,
+                   cmd::Say> {
   using variant::variant;
   // Defined in commands.cpp, because they take seconds to compile in each unit that instantiates them.
   Steering(const Steering& other);

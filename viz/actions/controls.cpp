@@ -23,6 +23,14 @@ std::vector<Control> make_controls() {
       Control{"put", "Write a value", "Write", text::kClient, "P", "", Act::Put},
       Control{"heal_all", "Heal all links", "Heal all", text::kHealAll, "H", "", Act::HealAll},
 
+      Control{"deliver_next", "Deliver the next message", "Deliver the next",
+              "The oldest message arrives, and no time passes.", "Shift + M", "", cmd::ByHand::DeliverNext},
+      Control{"deliver_all", "Deliver all messages", "Deliver all",
+              "Delivers one message after the other, until the cluster is quiet.", "Shift + A", "",
+              cmd::ByHand::DeliverAll},
+      Control{"drop_all", "Drop all messages", "Drop all", "Every message in flight is lost.", "Shift + D",
+              "", cmd::ByHand::DropAll},
+
       Control{"play", "Play or pause", "", "", "Space", ".", cmd::TogglePlay{}},
       Control{"step", "Step forward to the next change", "", text::kStep, "Right", "",
               cmd::Step{Direction::Forward}},

@@ -7,6 +7,7 @@
 #include "viz/actions/acts.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
+#include "viz/frame/waiting.h"
 
 namespace raftarium::viz {
 namespace {
@@ -390,18 +391,52 @@ std::vector<Offer> side_offers(const Frame& frame, raft::NodeId member) {
   return offers;
 }
 
-std::vector<Offer> message_offers(const MessageView& message) {
-  const auto on = [&](CommandKind kind) {
-    Command command = about(kind, raft::kNone);
-    command.message = message.id;
-    if (kind == CommandKind::Delay) command.delay_us = kHeldUpUs;
-    return command;
-  };
-  return {{"message.drop", "Drop", text::kDrop, on(CommandKind::Drop), true},
-          {"message.delay", "Delay", text::kDelay, on(CommandKind::Delay)},
-          {"message.delay_by", "Delay by …", text::kDelayBy, on(CommandKind::Delay), false, true},
-          {"message.duplicate", "Duplicate", text::kDuplicate, on(CommandKind::Duplicate)},
-          {"message.deliver", "Deliver now", text::kDeliver, on(CommandKind::Deliver)}};
+std::vector<Offer> message_offers(const Frame& frame, const MessageView& message) {
+  sim::Command deliver = move_for(CommandKind::Deliver, message);
+  deliver.at_once = frame.cluster != nullptr;  // only a simulation can do that
+  sim::Command delay = move_for(CommandKind::Delay, message);
+  delay.delay_us = kHeldUpUs;
+  return {{"message.deliver", "Deliver", text::kDeliver, deliver},
+          {"message.drop", "Drop", text::kDrop, move_for(CommandKind::Drop, message), true},
+          {"message.delay", "Delay", text::kDelay, delay},
+          {"message.delay_by", "Delay by …", text::kDelayBy, delay, false, true},
+          {"message.duplicate", "Duplicate", text::kDuplicate, move_for(CommandKind::Duplicate, message)}};
+}
+
+std::vector<Offer> client_message_offers(const sim::ClientMessage& message) {
+  return {{"message.deliver", "Deliver", text::kDeliver, move_for(CommandKind::Deliver, message)},
+          {"message.drop", "Drop", text::kDrop, move_for(CommandKind::Drop, message), true}};
+}
+
+Offer retry_offer(std::uint64_t request) {
+  return {"retry",
+          "Retry",
+          "The client stops waiting for a reply, and sends its request again.",
+          {.kind = CommandKind::Retry, .request = request}};
+}
+
+std::vector<Offer> timer_offers(const Frame& frame, const MemberView& member) {
+  std::vector<Offer> offers;
+  if (frame.cluster == nullptr) return offers;
+  const bool runs = member.process == Process::Running;
+  if (runs && is_leader(member))
+    offers.push_back({"heartbeat", "Heartbeat",
+                      "Sends heartbeats now. They tell the followers what is committed.",
+                      about(CommandKind::Heartbeat, member.id)});
+  if (runs && is_leader(member) && member.checks_quorum)
+    offers.push_back({"check_quorum", "Check quorum",
+                      "Steps down unless a majority has replied since its last check.",
+                      about(CommandKind::CheckQuorum, member.id)});
+  if (runs && member.sync_ends_us != 0)
+    offers.push_back({"finish_sync", "Finish sync", "Its disk finishes the sync that is under way.",
+                      about(CommandKind::FinishSync, member.id)});
+  const auto retried =
+      std::find_if(frame.requests.begin(), frame.requests.end(), [&](const RequestView& request) {
+        return request.node == member.id &&
+               std::count(frame.waiting.retries.begin(), frame.waiting.retries.end(), request.id) > 0;
+      });
+  if (retried != frame.requests.end()) offers.push_back(retry_offer(retried->id));
+  return offers;
 }
 
 std::vector<Offer> damage_offers(raft::NodeId member, const RecordView& record) {

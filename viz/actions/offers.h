@@ -53,7 +53,11 @@ std::vector<Offer> side_offers(const Frame& frame, raft::NodeId member);
 std::vector<Offer> takeover_offers(const Frame& frame, const MemberView& member);
 // Configuration changes for `member`, proposed to the leader.
 std::vector<Offer> membership_offers(const Frame& frame, const MemberView& member);
-std::vector<Offer> message_offers(const MessageView& message);
+std::vector<Offer> message_offers(const Frame& frame, const MessageView& message);
+std::vector<Offer> client_message_offers(const sim::ClientMessage& message);
+// What time would bring to `member`: its heartbeats, its check of the quorum, the end of its sync, a client's retry.
+std::vector<Offer> timer_offers(const Frame& frame, const MemberView& member);
+Offer retry_offer(std::uint64_t request);
 // Damages the middle of a record.
 std::vector<Offer> damage_offers(raft::NodeId member, const RecordView& record);
 

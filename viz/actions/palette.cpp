@@ -10,6 +10,7 @@
 #include "viz/actions/offers.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
+#include "viz/frame/message_words.h"
 
 namespace raftarium::viz {
 namespace {
@@ -147,7 +148,12 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
   if (chosen != nullptr) add_member_acts(frame, *chosen, true, lines);
   for (const MessageView& message : frame.messages) {
     if (message.id != selection.message) continue;
-    add_offers(frame, message_offers(message), "Message " + std::to_string(message.id), lines);
+    add_offers(frame, message_offers(frame, message), "Message " + std::to_string(message.id), lines);
+  }
+  constexpr std::size_t kMaxClientMessages = 5;
+  for (std::size_t i = 0; i < std::min(frame.waiting.clients.size(), kMaxClientMessages); ++i) {
+    const ClientMessageView& message = frame.waiting.clients[i];
+    add_offers(frame, client_message_offers(message), kept(name_of_client_message(frame, message)), lines);
   }
   if (const LinkView* link = find_link(frame, selection.link.from, selection.link.to))
     add_offers(frame, link_offers(*link), kept("Link " + link_name(frame, link->from, link->to)), lines);
@@ -185,6 +191,7 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
     const std::string who = kept(server_name(frame, chosen->id));
     if (chosen->process != Process::Crashed)
       add_offers(frame, client_offers(frame, chosen->id), "Request to " + who, lines);
+    add_offers(frame, timer_offers(frame, *chosen), who, lines);
     add_offers(frame, disk_offers(*chosen), "Disk of " + who, lines);
     add_offers(frame, disk_chance_offers(*chosen), "Disk of " + who + ", random faults", lines);
     add_offers(frame, disk_once_offers(*chosen), "Disk of " + who + ", once", lines);

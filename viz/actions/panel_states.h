@@ -256,7 +256,7 @@ struct Guidance {
 
   Mode mode = Mode::FreePlay;
   bool has_few_controls = false;  // free play hides most controls, until the user asks for all
-  bool request_resumes = false;   // the client's buttons end a pause, as the suggested faults do
+  bool is_taken_over = false;     // the user has left the steps of an answer or a lesson
   bool suggests_write = false;    // the client's Write is the best next thing to do
   // What a lesson has introduced so far.
   bool plain = false;                         // only the basics

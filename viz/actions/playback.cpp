@@ -54,11 +54,27 @@ lab::Resumable<> Playback::aim_in_parts(lab::Timeline copy, std::int64_t stop_us
   aim_ = Aim{stop_us, trial_s / std::clamp(trial_s, least_s, most_s), most_s};
 }
 
+void Playback::play_moves(lab::Timeline& timeline, std::int64_t to_us,
+                          const std::function<void(std::int64_t)>& run_to) {
+  if (!is_live()) return;
+  const std::optional<ReplayedMove> move = next_replayed_move(timeline, to_us);
+  if (move) to_us = move->time_us - 1;
+  if (to_us > timeline.now_us()) run_to(to_us);
+  if (!move || !playing_ || timeline.now_us() < to_us) return;
+  timeline.seek_event(move->event);
+  move_left_s_ = seconds_to_show(*move, last_move_);
+  last_move_ = *move;
+  auto_ = {};
+  owed_us_ = 0;
+}
+
 std::int64_t Playback::advance(double real_s, const lab::Timeline* timeline, std::int64_t stop_us,
                                const FocusTimer* focus_timer) {
   if (!playing_) return 0;
   const double passed_s = std::clamp(real_s, 0.0, 0.25);
   played_s_ += passed_s;
+  move_left_s_ = std::max(0.0, move_left_s_ - passed_s);
+  if (shows_move()) return 0;
   if (speed_ != kAutoSpeed || timeline == nullptr) {
     owed_us_ += passed_s * factor() * 1e6;
   } else if (aim_) {

@@ -4,11 +4,13 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string_view>
 
 #include "lab/timeline/resumable.h"
 #include "viz/actions/auto_speed.h"
+#include "viz/actions/moves.h"
 
 namespace raftarium::viz {
 
@@ -40,12 +42,16 @@ constexpr std::string_view speed_name(int speed) {
 class Playback {
  public:
   bool playing() const { return playing_; }
+  // While it plays, time stands still for each move that was made by hand, and the screen looks as it did then.
+  bool shows_move() const { return move_left_s_ > 0; }
+  bool is_live() const { return playing_ && !shows_move(); }
   void play() { playing_ = true; }
   void pause() {
     playing_ = false;
     owed_us_ = 0;
     auto_ = {};
     aim_.reset();
+    move_left_s_ = 0;
   }
   void set_playing(bool playing) { playing ? play() : pause(); }
   int speed() const { return speed_; }
@@ -85,9 +91,13 @@ class Playback {
   // Unless it has an aim, it waits for the `focus_timer`.
   std::int64_t advance(double real_s, const lab::Timeline* timeline = nullptr, std::int64_t stop_us = 0,
                        const FocusTimer* focus_timer = nullptr);
-  // Returns nullopt while paused.
+  // Lets `run_to` play up to `to_us`, but stops at the next move on the way, and shows it. Call it after each
+  // advance(), even if no time has passed.
+  void play_moves(lab::Timeline& timeline, std::int64_t to_us,
+                  const std::function<void(std::int64_t)>& run_to);
+  // Returns nullopt unless it is live.
   std::optional<PlayClock> clock() const {
-    if (!playing_) return std::nullopt;
+    if (!is_live()) return std::nullopt;
     return PlayClock{played_s_, factor() * (aim_ ? aim_->haste : 1), speed_ == kAutoSpeed && !aim_};
   }
 
@@ -109,6 +119,8 @@ class Playback {
   double lingers_s_ = 0;
   double owed_us_ = 0;
   double played_s_ = 0;
+  double move_left_s_ = 0;
+  ReplayedMove last_move_;
 };
 
 }  // namespace raftarium::viz

@@ -222,7 +222,8 @@ Passing<Callout> shown_callouts(const CalloutContext& context, const MemberView&
   const Guidance& guide = context.guide;
   const bool is_selected = context.is_selected;
   const bool is_in_step = decision != nullptr && decision->centers_on(member.id);
-  const bool is_in_focus = decision == nullptr || !decision->is_current || is_in_step;
+  const bool is_in_focus = decision == nullptr || !decision->is_current || is_in_step ||
+                           (context.frame.waiting.is_shown && context.frame.waiting.is_by_hand);
   Passing<Callout> rows = callouts_of(
       context.frame, member,
       {guide.plain,

@@ -226,7 +226,7 @@ void App::draw_laboratory(double real_s) {
   pacer_.end_picture(frame().version);
   if (views_.editor().is_busy() && bench_.view() == View::Logs) wake();
   held_keys_.hold(ui_.awaits_keyboard() || !screen.selection().wanted_popup.empty());
-  dispatcher_.run();
+  dispatcher_.run(real_s);
   sharing_.tell_changes();
 }
 

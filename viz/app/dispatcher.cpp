@@ -50,8 +50,8 @@ bool may_edit(const Steering& steering, bool is_led) {
   return match(
       steering, [](const cmd::Move&) { return false; }, [](const cmd::Pace&) { return false; },
       [](const cmd::Undo&) { return false; }, [](const cmd::Redo&) { return false; },
-      [](const cmd::ToMoment&) { return false; }, [&](const cmd::CardCommand&) { return !is_led; },
-      [](const auto&) { return true; });
+      [](const cmd::ToMoment&) { return false; }, [](cmd::ByHand) { return false; },
+      [&](const cmd::CardCommand&) { return !is_led; }, [](const auto&) { return true; });
 }
 
 // Whether it leaves the activity, does not touch its run, or waits for that by itself.
@@ -67,10 +67,12 @@ bool works_while_loading(const Steering& steering) {
 
 }  // namespace
 
-void Dispatcher::run() {
+void Dispatcher::run(double real_s) {
   Workbench& bench = to_.bench;
   const CommandQueue::Batch batch = bench.screen().commands().take();
-  if (batch.empty() || bench.opening().is_busy()) return;
+  if (batch.empty()) return deliver_more(real_s);
+  deliveries_.stop();
+  if (bench.opening().is_busy()) return;
   if (to_.host.commanded) to_.host.commanded(batch);
   to_.rules.cancel();
   const bool had_cluster = bench.has_cluster();
@@ -98,6 +100,7 @@ void Dispatcher::run() {
   const bool has_paused = was_playing && !bench.playback().playing() && to_.sessions.place().number != 0;
   if (pressed_card || has_paused || (bench.revision() != revision && bench.is_edited()))
     to_.sessions.keep();
+  to_.chrome.delivers_all = deliveries_.is_running();
   bench.refresh();
 }
 
@@ -132,7 +135,7 @@ void Dispatcher::dispatch(const Steering& steering) {
       [&](const cmd::ScriptCommand& command) { to_.editor.carry_out(command); },
       [&](const cmd::ViewCommand& command) { bench.notices().report(to_.views.carry_out(command)); },
       [&](const cmd::CardCommand& command) { press_card(command); },
-      [&](const cmd::Undo&) { travel(Direction::Back); },
+      [&](cmd::ByHand wanted) { act_by_hand(wanted); }, [&](const cmd::Undo&) { travel(Direction::Back); },
       [&](const cmd::Redo&) { travel(Direction::Forward); },
       [&](const cmd::Share& share) {
         share.dares ? to_.sharing.dare() : to_.sharing.share(share.is_moment);
@@ -206,7 +209,7 @@ void Dispatcher::open(const cmd::Opening& command) {
 }
 
 // Only the document's own runs can be changed, so a run beside the chart opens in Watch first.
-void Dispatcher::act(const std::vector<sim::Command>& commands) {
+void Dispatcher::act(const std::vector<sim::Command>& commands, bool continues) {
   Workbench& bench = to_.bench;
   if (!commands.empty() && bench.activity().takes_command(commands.front())) return;
   if (bench.shows_preview()) {
@@ -215,7 +218,40 @@ void Dispatcher::act(const std::vector<sim::Command>& commands) {
     bench.screen().frame();
   }
   if (bench.is_led() && !is_about_runs(bench.view())) bench.set_view(View::Watch);
-  bench.edit([&] { to_.comparer.act(commands); });
+  if (bench.selection().guide.is_answer() && bench.source().check(commands.front()))
+    to_.answers.carry_out(cmd::TakeOver{});
+  bench.edit([&] { to_.comparer.act(commands); }, {}, continues);
+}
+
+void Dispatcher::act_by_hand(cmd::ByHand move) {
+  Workbench& bench = to_.bench;
+  if (move == cmd::ByHand::DropAll) return act({{.kind = sim::Command::Kind::DropAll}});
+  if (to_.chrome.delivers_all && move == cmd::ByHand::DeliverAll) return;  // the second press stops it
+  bench.playback().pause();
+  const std::optional<sim::Command> next = bench.screen().frame().waiting.next;
+  if (!next) return bench.say("No message is waiting.", false);
+  move == cmd::ByHand::DeliverAll ? deliveries_.start() : act({*next});
+}
+
+void Dispatcher::deliver_more(double real_s) {
+  Workbench& bench = to_.bench;
+  if (!bench.has_cluster() || bench.playback().playing() || bench.is_loading() || bench.opening().is_busy())
+    deliveries_.stop();
+  if (deliveries_.is_due(real_s)) {
+    const std::uint64_t event = bench.screen().frame().event;
+    if (const std::optional<sim::Command> next = bench.screen().frame().waiting.next)
+      act({*next}, deliveries_.made() > 1);
+    const Frame& frame = bench.screen().frame();
+    const bool goes_on = frame.event != event && frame.waiting.next;
+    if (!goes_on || deliveries_.made() == Deliveries::kMaxMoves) deliveries_.stop();
+    if (goes_on && !deliveries_.is_running())
+      bench.say(base::text("Stopped after ", Deliveries::kMaxMoves, " moves. The cluster is still busy."),
+                false);
+    to_.sessions.keep();
+    bench.refresh();
+  }
+  if (std::exchange(to_.chrome.delivers_all, deliveries_.is_running()) || deliveries_.is_running())
+    bench.wake();
 }
 
 void Dispatcher::move(const std::function<void()>& go) {

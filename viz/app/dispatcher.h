@@ -1,6 +1,7 @@
 #pragma once
 // Dispatcher: after each picture, passes every command of the panels to the part of the program that carries it out.
 
+#include "viz/actions/moves.h"
 #include "viz/app/appearance.h"
 #include "viz/app/document/opener.h"
 #include "viz/app/document/sharing.h"
@@ -31,20 +32,23 @@ class Dispatcher {
   };
   explicit Dispatcher(const Parts& parts) : to_(parts) {}
 
-  // Empties the screen's queue of commands.
-  void run();
+  // Empties the screen's queue of commands, or else goes on with "Deliver all".
+  void run(double real_s);
 
  private:
   void dispatch(const Steering& steering);
   void open(const cmd::Opening& command);
   // REQUIRES for the following: a cluster is open.
-  void act(const std::vector<sim::Command>& commands);
+  void act(const std::vector<sim::Command>& commands, bool continues = false);  // the last step of Undo
+  void act_by_hand(cmd::ByHand move);
+  void deliver_more(double real_s);
   void move(const std::function<void()>& go);
   void seek(const cmd::Move& wanted);
   void travel(Direction direction);
   void press_card(const cmd::CardCommand& command);
 
   Parts to_;
+  Deliveries deliveries_;
 };
 
 }  // namespace raftarium::viz

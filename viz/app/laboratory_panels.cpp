@@ -68,7 +68,7 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   const bool is_exercise = bench_.chrome().shows_exercise() && !selection.presenting;
   sight.fixed_card = guide.is_lesson() || is_exercise;
   sight.step_bar = sight.fixed_card && bench_.chrome().card && !ui.narrow() && !selection.presenting;
-  sight.playback = !guide.is_lesson() || (!selection.presenting && !guide.is_calm());
+  sight.playback = !guide.is_lesson() || guide.is_taken_over || (!selection.presenting && !guide.is_calm());
   // A card at the foot of the stage takes the place of the caption.
   const bool has_card_below = bench_.chrome().card && !bench_.chrome().card->keeps_caption &&
                               (selection.presenting || (guide.is_lesson() && ui.narrow()));
@@ -98,8 +98,7 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   sight.suggestions = bench_.chrome().can_hide_controls && bench_.chrome().can_edit && !sight.dock_open &&
                       (guide.has_few_controls || !ui.narrow());
   if (guide.has_few_controls) hide_unwanted_panels(sight, bench_.chrome(), selection);
-  bench_.selection().guide.request_resumes =
-      sight.suggestions && guide.has_few_controls && !bench_.chrome().card && !bench_.chrome().playing;
+  if (guide.is_taken_over && !sight.compares && !(ui.narrow() && sight.dock_open)) sight.suggestions = true;
   bench_.selection().guide.suggests_write = sight.suggestions && !bench_.chrome().card &&
                                             bench_.chrome().playing &&
                                             suggestions_for(frame).next == Suggestions::Next::Write;

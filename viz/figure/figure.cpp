@@ -138,9 +138,10 @@ void Figure::open_step(const std::string& query) {
 
 void Figure::set_playing(bool playing) {
   wake();
-  is_frozen_ = !playing && (is_frozen_ || playback_.playing());
+  is_frozen_ = !playing && (is_frozen_ || playback_.is_live());
   if (!playing) return playback_.pause();
-  if (timeline_->now_us() >= until_us_) seek(opened_us_ < until_us_ ? opened_us_ : from_us_);
+  if (timeline_->now_us() >= until_us_ && !next_replayed_move(*timeline_, until_us_))
+    seek(opened_us_ < until_us_ ? opened_us_ : from_us_);
   playback_.play();
 }
 
@@ -183,6 +184,7 @@ base::Status Figure::perform(std::string_view action) {
 }
 
 base::Status Figure::carry_out(const sim::Command& command) {
+  if (follows_step() && timeline_->world().check(command)) timeline_->cancel_script(false);
   if (base::Status done = timeline_->act(command); !done) return done;
   if (side_by_side_ && command.message == 0 && !side_by_side_->change_other().act(command))
     say("This was possible only in A.");
@@ -260,18 +262,13 @@ void Figure::refresh() {
   from_us_ = std::min(from_us_, timeline_->now_us());
   until_us_ = std::max(until_us_, timeline_->now_us());
   const lab::AnswerStep* reached = follows_step() && !playback_.playing() ? &step_->marks : nullptr;
+  Looking looking{raft::kNone, selection_.logs.from};
+  looking.decision = !playback_.is_live();
+  looking.disks = selection_.may_show_disks();
+  looking.waiting = looking.shows_waiting =
+      !side_by_side_ && (playback_.shows_move() || (looking.decision && is_at_move(*timeline_)));
   frame_ = step_ ? answer_frame(*timeline_, selection_, reached, std::move(frame_))
-                 : build_frame(*timeline_,
-                               {raft::kNone,
-                                selection_.logs.from,
-                                false,
-                                false,
-                                false,
-                                {},
-                                !playback_.playing(),
-                                {},
-                                selection_.may_show_disks()},
-                               std::move(frame_));
+                 : build_frame(*timeline_, looking, std::move(frame_));
   if (!follows_step()) focus_timer_.direct(*timeline_, playback_.clock(), frame_);
   if (step_) frame_.focus.reset();  // the step has a sentence of its own
   if (side_by_side_) side_by_side_->follow(*timeline_, frame_);
@@ -289,9 +286,14 @@ void Figure::play_on(double real_s) {
     return refresh();
   }
   if (!playback_.playing()) return;
-  if (forward_us > 0)
-    timeline_->run_until(std::min(timeline_->now_us() + forward_us, until_us_), kStepsPerFrame);
-  if (timeline_->now_us() >= until_us_) playback_.pause();
+  const std::int64_t to_us = std::min(timeline_->now_us() + forward_us, until_us_);
+  const auto run_to = [&](std::int64_t until_us) { timeline_->run_until(until_us, kStepsPerFrame); };
+  if (!step_) {
+    playback_.play_moves(*timeline_, to_us, run_to);
+  } else if (forward_us > 0) {
+    run_to(to_us);
+  }
+  if (timeline_->now_us() >= until_us_ && playback_.is_live()) playback_.pause();
   refresh();
 }
 
@@ -342,7 +344,7 @@ void Figure::draw(double real_s) {
   if (!step_ && !playback_.playing() && frame_.event > 0 && !frame_.decision) refresh();
   const Rect window{0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
   ui_.begin(theme_, window.w < kFigureNarrowBelow, reduced_motion_, real_s);
-  ui_.set_live(playback_.playing());
+  ui_.set_live(playback_.is_live());
   is_frozen_ = is_frozen_ && !playback_.playing();
   ui_.set_frozen(is_frozen_);
   begin_whole_window();
@@ -375,7 +377,7 @@ std::string Figure::state_json() const {
     last = &timeline_->scenario().moments[place.number];
     stands_at_it = !playback_.playing() && !touched_ && place.time_us == frame_.time_us;
   }
-  const bool runs = playback_.playing() || is_frozen_;
+  const bool runs = playback_.is_live() || is_frozen_;
   const Caption caption =
       frame_.story.empty() ? Caption() : caption_for(frame_, decision_to_mark(frame_), runs);
   json.field("what", std::string_view(stands_at_it ? last->name + "." : kept(caption.what)));

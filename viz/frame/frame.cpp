@@ -21,6 +21,7 @@
 #include "viz/frame/next.h"
 #include "viz/frame/quorum.h"
 #include "viz/frame/stored_log.h"
+#include "viz/frame/waiting.h"
 
 namespace raftarium::viz {
 namespace {
@@ -439,6 +440,7 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   add_messages(world, frame);
   add_requests(world, std::move(before.requests), frame);
   add_mechanisms(timeline, frame);
+  if (looking.waiting) add_waiting(timeline, looking.shows_waiting, frame);
   frame.scripted = before.scripted.empty() ? written_by(timeline.scenario()) : std::move(before.scripted);
   frame.bends_rules = world.bends_rules();
   const bool has_other_checks = (before.properties.size() == sim::kPropertyCount) == frame.bends_rules;

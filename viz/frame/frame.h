@@ -154,6 +154,26 @@ struct MessageView {
   bool is_probe =
       false;  // the paper's heartbeat, to a follower that is not known to have the entry at prevLogIndex
   bool confirms_read = false;  // a heartbeat of a ReadIndex round, or its reply
+  // These are set with Frame::waiting.
+  bool waits = false;       // it carries something, and is not an idle heartbeat
+  bool is_held = false;     // it has arrived, and its link or its receiver holds it
+  bool is_delayed = false;  // by an action
+};
+
+// A client's request on its way to `server`, or the reply on its way back.
+struct ClientMessageView : sim::ClientMessage {
+  raft::NodeId server;
+  std::string label;
+};
+
+// What waits for the user while the clock is paused (waiting.h).
+struct Waiting {
+  bool is_shown = false;    // the stage labels it
+  bool is_by_hand = false;  // the user has acted at this instant
+  std::vector<ClientMessageView> clients;
+  std::size_t messages = 0;            // of servers and clients, except those that are held or delayed
+  std::optional<sim::Command> next;    // delivers the first of them, or else finishes a sync
+  std::vector<std::uint64_t> retries;  // the requests that have nothing in flight, and can be retried
 };
 
 struct RequestView {
@@ -261,6 +281,7 @@ struct Frame {
   std::vector<std::vector<raft::NodeId>> islands;  // groups that can reach each other both ways
   std::vector<MessageView> messages;               // in flight, by id
   std::vector<RequestView> requests;               // newest last
+  Waiting waiting;                                 // empty unless it was requested
   std::vector<lab::VoteRejection> rejections;      // the last few, oldest first
   std::vector<std::string> scripted;      // writes that the scenario contains, past and future: "x=5"
   std::vector<lab::TracedMessage> trace;  // sent recently, in flight or not, oldest first
@@ -317,6 +338,8 @@ struct Looking {
   bool decision = false;             // includes the last decision, which takes a short replay
   std::optional<PlayClock> clock{};  // for the FocusTimer
   bool disks = false;                // includes StorageView::log of every server
+  bool waiting = false;              // includes Frame::waiting
+  bool shows_waiting = false;
   friend bool operator==(const Looking&, const Looking&) = default;
 };
 inline constexpr std::uint64_t kEntriesShown = 160;  // of each log

@@ -4,6 +4,7 @@
 
 #include "sim/changed_rules.h"
 #include "viz/frame/conflicts.h"
+#include "viz/frame/entry_words.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
@@ -109,6 +110,30 @@ Words label_of(const Frame& frame, const MessageView& view) {
     default:
       return "message";
   }
+}
+
+Words waiting_label_of(const Frame& frame, const MessageView& view) {
+  const raft::Message& m = view.message;
+  const MemberView* sender = find_member(frame, m.from);
+  const MemberView* receiver = find_member(frame, m.to);
+  Words label = label_of(frame, view);
+  if (sender == nullptr || receiver == nullptr) return label;
+  // In a later term, the sender may have another entry at that index.
+  const bool is_old = !m.term.is_zero() && m.term < sender->status.hard_state.term;
+  const EntryView* confirmed =
+      label.starts_with("has entry") && !is_old ? entry_at(*sender, m.index) : nullptr;
+  if (confirmed != nullptr) label = "has " + name_of_entry(*confirmed);
+  if (m.type == raft::MessageType::MsgApp && m.entries.size() == 1)
+    label = name_of_entry(view_of_entry(m.entries.front(), frame.names));
+  const bool is_stale = !m.term.is_zero() && m.term < receiver->status.hard_state.term;
+  if ((is_old || is_stale) && frame.shows_terms) label += " (term " + digits(m.term.value()) + ")";
+  return view.is_held ? label + ", held" : view.is_delayed ? label + ", delayed" : label;
+}
+
+Words name_of_client_message(const Frame& frame, const ClientMessageView& message) {
+  const Words server = server_name(frame, message.server);
+  return (message.is_reply ? server + "'s reply to the client: " : "Request to " + server + ": ") +
+         message.label;
 }
 
 const char* brief_label_of(const raft::Message& message) {

@@ -11,6 +11,10 @@ namespace raftarium::viz {
 const char* words_of_message(raft::MessageType type, bool refuses, bool has_entries, bool is_heartbeat);
 // "vote?", "append x=8", "ok, 5"
 Words label_of(const Frame& frame, const MessageView& view);
+// The same for a message that waits on a paused stage. It names entries by what they hold: "x=8", "has x=8".
+Words waiting_label_of(const Frame& frame, const MessageView& view);
+// "Request to S1: write x=1"
+Words name_of_client_message(const Frame& frame, const ClientMessageView& message);
 // One word for a small stage; may be empty.
 const char* brief_label_of(const raft::Message& message);
 // "x=8", "no-op", or "entry 5" if its text is too long for a label.

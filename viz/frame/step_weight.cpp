@@ -19,6 +19,7 @@ lab::RuleWeight weight_of_event(const sim::Event& event) {
     case Kind::Lost:
       return lab::RuleWeight::Routine;  // the core's decisions tell
     case Kind::Acted:
+      return sim::stands_in_for_time(*event.command) ? lab::RuleWeight::Normal : lab::RuleWeight::Decisive;
     case Kind::StorageFailed:
       return lab::RuleWeight::Decisive;
     default:

@@ -19,16 +19,21 @@ void refuse_other_popups(const Selection& selection, DrawResult& result) {
 const Frame& ClusterScreen::frame() {
   const DockTab::Needs needs = dock_tab(selection_.tab).needs;
   const bool trace = needs == DockTab::Needs::Trace || selection_.message != 0;
+  const bool is_still = !playback_.is_live();
+  // A text that describes the picture has chosen what is in it.
+  const bool is_authored = selection_.guide.is_answer() || selection_.guide.asked ||
+                           (chrome_.card && !chrome_.card->line.empty());
+  const bool shows_waiting = !is_authored && chrome_.view == View::Watch && !chrome_.shows_game();
   return source_->frame({needs == DockTab::Needs::Disk ? selection_.member : raft::kNone,
                          selection_.logs.from, trace, !playback_.playing(), selection_.settings.from_now_on,
-                         rules_looking(), !playback_.playing() && !selection_.guide.asked,
-                         playback_.clock(), selection_.may_show_disks()});
+                         rules_looking(), is_still && !selection_.guide.asked, playback_.clock(),
+                         selection_.may_show_disks(), is_still, is_still && shows_waiting});
 }
 
 RulesLooking ClusterScreen::rules_looking() const {
   const bool is_code = selection_.shows_code();
   if (is_code ? selection_.guide.asked : !selection_.shows_rules()) return {};
-  const bool plays = playback_.playing();
+  const bool plays = playback_.is_live();
   return {true,
           selection_.chosen && selection_.message == 0 ? selection_.member : raft::kNone,
           is_code ? 0 : selection_.message,
@@ -108,7 +113,7 @@ void ClusterScreen::fit_arrangement(const Frame& frame, const Sight& sight, cons
 
 void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
   const Vec2 window = vec(ImGui::GetIO().DisplaySize);
-  ui.set_live(playback_.playing());
+  ui.set_live(playback_.is_live());
   if (selection_.blank) return fill(ui.list(), {0, 0, window.x, window.y}, ink(0));
   const Frame& shown = frame();
   chrome_.playing = playback_.playing();
@@ -185,8 +190,9 @@ void ClusterScreen::control_playback(const cmd::Pace& pace) {
   match(
       pace,
       [&](const cmd::TogglePlay&) {
+        const bool was_live = playback_.is_live();
         playback_.set_playing(!playback_.playing());
-        if (!playback_.playing()) frozen_at_ = std::pair(frame().event, frame().time_us);
+        if (was_live) frozen_at_ = std::pair(frame().event, frame().time_us);
       },
       [&](const cmd::SetSpeed& set) { playback_.set_speed(set.speed); },
       [&](const cmd::ChangeSpeed& change) { playback_.change_speed(change.steps); });

@@ -155,7 +155,7 @@ base::Status TimelineSource::step_to_mark(Direction direction, std::uint32_t kin
   return {};
 }
 
-base::Status TimelineSource::act(const sim::Command& command) {
+base::Status TimelineSource::check(const sim::Command& command) const {
   const sim::World& world = timeline_->world();
   const base::Status valid = world.check(command);
   // A request to a paused member is not useless: it waits there until the member resumes.
@@ -166,7 +166,12 @@ base::Status TimelineSource::act(const sim::Command& command) {
              !why.empty()) {
     return base::Error{lab::refusal_in_words(command.kind, why)};
   }
-  return timeline_->act(command);
+  return {};
+}
+
+base::Status TimelineSource::act(const sim::Command& command) {
+  const base::Status possible = check(command);
+  return possible ? timeline_->act(command) : possible;
 }
 
 }  // namespace raftarium::viz

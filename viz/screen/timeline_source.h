@@ -69,6 +69,7 @@ class TimelineSource : public FrameSource {
   void step_to_change(Direction direction) override;
   void step_to_message() override;
   base::Status step_to_mark(Direction direction, std::uint32_t kinds) override;
+  base::Status check(const sim::Command& command) const;  // returns why act() would refuse it
   base::Status act(const sim::Command& command) override;
 
   // The time to which the timeline is on its way. Every command but a change of a setting cancels that.

@@ -219,7 +219,8 @@ std::size_t Stage::index_of(raft::NodeId id) const {
 }
 
 float Stage::strength_of(const MemberView& member) const {
-  if (selection.guide.moves) return 1;  // any server may be the next move
+  // Any server may be the next move.
+  if (selection.guide.moves || (frame.waiting.is_shown && frame.waiting.is_by_hand)) return 1;
   const bool is_lit = decision == nullptr || !decision->is_current || decision->involves(member.id) ||
                       member.harm.any() || is_selected(member) || selection.pointed == member.id;
   return is_lit ? 1 : kSteppedBack;

@@ -422,6 +422,19 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
   if (is_of_log && context.loss.empty()) return std::move(context.log_notes);
   Passing<Callout> rows = shown_callouts(context, member);
   if (is_of_log) std::erase_if(rows, [](const Callout& row) { return row.kind != Kind::Lost; });
+  // A ring without the logs beside it has no columns for these numbers.
+  const MemberView* leader = stage.rows || stage.half != Stage::Half::Whole
+                                 ? nullptr
+                                 : selected_leader(stage.frame, stage.selection);
+  for (std::size_t i = 0; leader != nullptr && leader != &member && i < leader->status.progress.size();
+       ++i) {
+    const raft::ProgressView& peer = leader->status.progress[i];
+    const Words match = digits(peer.match.value());
+    const Words next = digits(peer.next.value());
+    if (peer.id == member.id)
+      rows.push_back({Kind::Progress, "match " + match + " · next " + next, match + " · " + next,
+                      Callout::Tone::Quiet});
+  }
   // Its disk says that it is syncing.
   if (has_disk_below(stage, stage.index_of(member.id)) && !context.is_selected &&
       member.held_replies.empty())

@@ -105,7 +105,6 @@ void press_client_buttons(const Stage& stage, CommandSink& commands) {
   if (!writes && !reads) return;
   if (stage.selection.guide.has_few_controls) stage.selection.stage.offers_for = {};
   commands.act(writes ? next_put(stage.frame, raft::kNone) : next_read(stage.frame, raft::kNone));
-  if (stage.selection.guide.request_resumes) commands.steer(cmd::TogglePlay{});
 }
 
 // The decision's arrow takes its place.
@@ -119,6 +118,7 @@ bool shares_path(const Stage& stage, const RequestMark& mark) {
 float strength_of_clients(const Stage& stage) {
   const DecisionMark* decision = stage.decision;
   return decision == nullptr || !decision->is_current || decision->title.empty() ||
+                 (stage.frame.waiting.is_shown && stage.frame.waiting.is_by_hand) ||
                  decision->request != 0 || decision->cause == DecisionMark::Cause::Client ||
                  decision->cause == DecisionMark::Cause::Request
              ? 1
@@ -169,9 +169,16 @@ void choose_request(const RequestView& request, Selection& selection) {
 
 void lay_out_requests(Stage& stage) {
   if (stage.frame.read_only || stage.client.empty()) return;
+  const Waiting& waiting = stage.frame.waiting;
+  const auto is_in_flight = [&](const RequestView& request) {
+    return waiting.is_shown &&
+           std::any_of(waiting.clients.begin(), waiting.clients.end(),
+                       [&](const ClientMessageView& one) { return one.request == request.id; });
+  };
   Passing<bool> asked(stage.at.size(), false);
   for (const RequestView& request : stage.frame.requests) {
-    const std::size_t member = request.open ? stage.index_of(request.node) : asked.size();
+    const std::size_t member =
+        request.open && !is_in_flight(request) ? stage.index_of(request.node) : asked.size();
     if (member < asked.size()) asked[member] = true;
   }
   for (std::size_t member = 0; member < stage.at.size(); ++member) {
@@ -220,10 +227,11 @@ void hint_of_mark(const Stage& stage, const RequestMark& mark) {
 void draw_requests(const Stage& stage, const Hovered& hovered) {
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
-  const bool is_busy = !stage.frame.clock && !ui.frozen() &&
-                       (strength_of_clients(stage) < 1 || !stage.arrived.arrows.empty() ||
-                        (stage.leading.message != nullptr && !is_routine(*stage.leading.message) &&
-                         stage.decision != nullptr));
+  const bool is_busy =
+      !stage.frame.clock && !ui.frozen() &&
+      (strength_of_clients(stage) < 1 || !stage.arrived.arrows.empty() || !stage.stacks.empty() ||
+       (stage.leading.message != nullptr && !is_routine(*stage.leading.message) &&
+        stage.decision != nullptr));
   for (const RequestMark& mark : stage.asked) {
     const bool chosen = stage.selection.request_shown && stage.selection.request == mark.request->id;
     ui.reachable("asked." + digits(stage.frame.members[mark.member].id.value()),

@@ -115,9 +115,11 @@ std::uint64_t next_under(const Stage& stage, const MessageView& message) {
 }
 
 void click(const Stage& stage, const Stage* logs, const Hovered& hovered, CommandSink& commands) {
+  if (hovered.client != nullptr) return choose_client_message(stage, *hovered.client);
   Selection& selection = stage.selection;
   selection.stage.offers_for = {};
   stage.kept.bar = {};
+  stage.kept.client_message.reset();
   // A click that closes a server's buttons must not cut a link that it happens to hit.
   const bool only_closes = !stage.offers.empty() && hovered.link_end != nullptr;
   if (logs != nullptr && logs->area.contains(vec(ImGui::GetIO().MousePos))) {
@@ -291,9 +293,13 @@ void hint(const Stage& stage, const Hovered& hovered) {
   }
 }
 
-// Members come first, then whatever is nearest. At equal distances a message wins over a request, a request over the
+// The label of a waiting message comes first, then members, then whatever is nearest. At equal distances a message wins over a request, a request over the
 // end of a link, and that over a cut.
 Hovered pick(const Stage& stage, Vec2 pointer) {
+  for (const WaitingStack& stack : stage.stacks) {
+    if (stack.box.empty() || !stack.box.inset(-2, -2).contains(pointer)) continue;
+    return stack.message != nullptr ? Hovered{.message = stack.message} : Hovered{.client = &stack};
+  }
   Hovered hovered;
   float nearest = reach_of(stage, stage.radius);
   for (std::size_t i = 0; i < stage.at.size(); ++i) {
@@ -315,7 +321,12 @@ Hovered pick(const Stage& stage, Vec2 pointer) {
     nearest = away;
     hovered.message = &message;
   }
-  if (hovered.message == nullptr) nearest = reach_of(stage, kRequestRadius);
+  for (const WaitingStack& stack : stage.stacks) {
+    if (stack.client == nullptr || length(pointer - stack.at) >= nearest) continue;
+    nearest = length(pointer - stack.at);
+    hovered = {.client = &stack};
+  }
+  if (hovered.message == nullptr && hovered.client == nullptr) nearest = reach_of(stage, kRequestRadius);
   for (const RequestMark& mark : stage.asked) {
     const float away = length(pointer - mark.at);
     if (away >= nearest) continue;
@@ -342,8 +353,8 @@ Hovered pick(const Stage& stage, Vec2 pointer) {
   // The ends of links are not drawn until the pointer is near, so a site's name wins over them.
   for (const SiteBox& site : stage.sites) {
     const Rect& box = hovered.link_end != nullptr ? site.name : site.box;
-    if (hovered.message == nullptr && hovered.request == nullptr && site.server != SIZE_MAX &&
-        box.contains(pointer))
+    if (hovered.message == nullptr && hovered.request == nullptr && hovered.client == nullptr &&
+        site.server != SIZE_MAX && box.contains(pointer))
       return {.site = &site};
   }
   return hovered;

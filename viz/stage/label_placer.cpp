@@ -5,6 +5,7 @@
 #include <limits>
 #include <numeric>
 #include <tuple>
+#include <utility>
 
 #include "base/check.h"
 
@@ -68,7 +69,7 @@ Candidate LabelPlacer::choose(const LabelRequest& request, const Rect& last) con
   return chosen;
 }
 
-void LabelPlacer::place() {
+void LabelPlacer::place(Priority after, const std::function<void()>& reserves) {
   CHECK(placed_.empty(), "the requests have their places already");
   placed_.resize(requests_.size());
   Passing<std::optional<Rect>> last;
@@ -81,12 +82,15 @@ void LabelPlacer::place() {
   };
   std::sort(order.begin(), order.end(), [&](Handle a, Handle b) { return rank(a) < rank(b); });
   if (memory_ != nullptr) memory_->clear();
+  bool has_reserved = !reserves;
   for (const Handle handle : order) {
     const LabelRequest& request = requests_[handle];
+    if (request.priority >= after && !std::exchange(has_reserved, true)) reserves();
     placed_[handle] = choose(request, last[handle].value_or(Rect()));
     reserve(placed_[handle].box);
     if (memory_ != nullptr) memory_->push_back({request.key, request.priority, placed_[handle].box});
   }
+  if (!has_reserved) reserves();
 }
 
 Passing<const LabelRequest*> LabelPlacer::dropped() const {

@@ -9,6 +9,7 @@
 // - A label with a key leaves its last place only if that is taken or crossed by a line, or for a better form.
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -67,8 +68,9 @@ class LabelPlacer {
 
   Handle request(LabelRequest request);
   // Gives each request its cheapest free candidate, in the order of priority. A label's last place counts as the
-  // cheapest of its form. REQUIRES: it is called once.
-  void place();
+  // cheapest of its form. It calls `reserves` once, before the requests from priority `after` on.
+  // REQUIRES: it is called once.
+  void place(Priority after = Priority::Message, const std::function<void()>& reserves = {});
   // Its box is empty if the request was dropped. REQUIRES: place() was called.
   const Candidate& placed(Handle handle) const { return placed_.at(handle); }
   bool is_placed() const { return placed_.size() == requests_.size(); }

@@ -78,14 +78,22 @@ void draw_row_numbers(const LogRow& row, const MemberView* leader, Ui& ui) {
   if (matrix.progress == 0 || leader == nullptr) return;
   const Rect both{commit.right(), commit.y, matrix.progress, commit.h};
   const Pen muted = ui.regular(size, ui.theme().muted);
-  if (&member == leader) draw_text(ui.list(), muted, both.center(), "leader", Align::Center);
+  const bool has_columns = matrix.progress >= kProgressColumns;
+  if (&member == leader && !has_columns)
+    draw_text(ui.list(), muted, both.center(), "leader", Align::Center);
   if (row.progress == nullptr) return;
   const raft::ProgressView& progress = *row.progress;
   const bool is_behind = progress.match < leader->status.last_index;
-  draw_text(ui.list(), is_behind ? ui.medium(size, ui.theme().text) : muted, both.center(),
-            digits(progress.match.value()) + " · " + digits(progress.next.value()), Align::Center);
   Rect next = both;
   const Rect match = next.cut_left(both.w / 2);
+  if (has_columns) {
+    const Pen pen = ui.semibold(matrix.row < 26 ? size : type::kLarge * matrix.scale, ui.theme().text);
+    draw_text(ui.list(), pen, match.center(), digits(progress.match.value()), Align::Center);
+    draw_text(ui.list(), pen, next.center(), digits(progress.next.value()), Align::Center);
+  } else {
+    draw_text(ui.list(), is_behind ? ui.medium(size, ui.theme().text) : muted, both.center(),
+              digits(progress.match.value()) + " · " + digits(progress.next.value()), Align::Center);
+  }
   ui.region("match." + id, match);
   ui.region("next." + id, next);
   const Words who = server_name(row.frame, leader->id);
@@ -112,6 +120,16 @@ void draw_log_headings(const Frame& frame, const LogMatrix& matrix, const Member
   const float x = matrix.clip.right();
   if (matrix.commit > 0) draw_text(ui.list(), pen, {x + matrix.commit / 2, y}, "commit", Align::Center);
   if (matrix.progress == 0 || leader == nullptr) return;
+  if (matrix.progress >= kProgressColumns) {
+    const float quarter = matrix.progress / 4;
+    const float middle = x + matrix.commit + 2 * quarter;
+    draw_text(ui.list(), pen, {middle - quarter, y}, "matchIndex", Align::Center);
+    draw_text(ui.list(), pen, {middle + quarter, y}, "nextIndex", Align::Center);
+    // The leader's own row is free in these columns.
+    const Rect own = matrix.row_of(static_cast<std::size_t>(leader - frame.members.data()));
+    return draw_text(ui.list(), pen, {middle, own.center().y},
+                     "what " + server_name(frame, leader->id) + " knows", Align::Center);
+  }
   const Words whole = server_name(frame, leader->id) + "'s match · next";
   draw_text(ui.list(), pen, {x + matrix.commit + matrix.progress / 2, y},
             text_width(pen, whole) + 8 <= matrix.progress ? whole : "match · next", Align::Center);
@@ -223,8 +241,28 @@ struct LogScrolling {
 
 }  // namespace
 
+const MemberView* selected_leader(const Frame& frame, const Selection& selection) {
+  if (!selection.chosen || frame.cluster == nullptr || selection.guide.plain || selection.guide.is_answer())
+    return nullptr;
+  const auto is_selected = [&](const auto& message) { return message.id == selection.message; };
+  std::array<raft::NodeId, 2> ends{selection.request_shown ? raft::kNone : selection.subject().member};
+  if (const auto flying = std::find_if(frame.messages.begin(), frame.messages.end(), is_selected);
+      flying != frame.messages.end()) {
+    ends = {flying->message.from, flying->message.to};
+  } else if (const auto gone = std::find_if(frame.trace.begin(), frame.trace.end(), is_selected);
+             gone != frame.trace.end()) {
+    ends = {gone->from, gone->to};
+  }
+  for (const raft::NodeId id : ends) {
+    const MemberView* member = find_member(frame, id);
+    if (member != nullptr && is_leader(*member)) return member;
+  }
+  return nullptr;
+}
+
 const MemberView* shown_leader(const Frame& frame, const Selection& selection,
                                const DecisionMark* decision) {
+  if (const MemberView* chosen = selected_leader(frame, selection)) return chosen;
   const MemberView* deciding = decision != nullptr ? find_member(frame, decision->server) : nullptr;
   if (deciding != nullptr && is_leader(*deciding)) return deciding;
   const MemberView* selected = find_member(frame, selection.member);

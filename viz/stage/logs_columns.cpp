@@ -184,7 +184,15 @@ void measure_columns(const Frame& frame, const Selection& selection, const Decis
     return width;
   };
   // Only a simulation knows a leader's match and next indexes.
-  if (frame.cluster != nullptr) matrix.progress = take(is_wide ? 132 : 92);
+  if (matrix.lane > 0 && selected_leader(frame, selection) != nullptr) {
+    matrix.progress =
+        area.w >= 2.4F * kProgressColumns * matrix.scale ? kProgressColumns * matrix.scale : 92;
+    const float from_notes = std::clamp(matrix.tail - 30, 0.0F, matrix.progress);
+    matrix.tail -= from_notes;
+    room -= matrix.progress - from_notes;
+  } else if (frame.cluster != nullptr) {
+    matrix.progress = take(is_wide ? 132 : 92);
+  }
   if (matrix.lane == 0) matrix.commit = take(is_wide ? 60 : 48);
   const raft::Term term = frame.leaders.empty() ? raft::Term() : frame.leaders.back().term;
   const float narrowest = term.value() < 100 ? 22.0F : 32.0F;

@@ -67,6 +67,10 @@ struct LogMatrix {
 // The marks of `decision`, which may be null, are not folded.
 void measure_columns(const Frame& frame, const Selection& selection, const DecisionMark* decision,
                      const Rect& area, LogMatrix& matrix);
+// The leader that is selected, or that has sent or will get the selected message. Null if there is none.
+const MemberView* selected_leader(const Frame& frame, const Selection& selection);
+// From this width on, matchIndex and nextIndex have a column each.
+inline constexpr float kProgressColumns = 172;
 // Divides the whole of the Logs tab.
 LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui& ui, const Rect& area);
 

@@ -28,7 +28,7 @@ FeaturedMessage::Arrow arrow_of(const Stage& stage, const MessageView& message, 
                                              : message.travelled),
       0.0F, 1.0F);
   if (stage.ui.reduced_motion()) share = (std::floor(std::min(share, 0.99F) * 3) + 0.5F) / 3;
-  const float end = !message.doomed ? 1 : message.link_cut ? route.cut_at : kDropsAt;
+  const float end = end_of_way(message, route);
   // A dot keeps clear of both servers, so that it can be told whose it is.
   return {route.curve, std::min(0.08F + 0.82F * share, end), end};
 }
@@ -65,7 +65,9 @@ bool is_in_vain(const Stage& stage, const MessageView& view) {
 int rank_of(const Stage& stage, const MessageView& view) {
   const raft::Message& m = view.message;
   const DecisionMark* decision = stage.decision;
+  if (is_stacked(stage, view)) return 0;
   if (stage.selection.message == view.id) return kPointedRank + 1;
+  if (stage.frame.waiting.is_shown && !stage.ui.frozen()) return 0;
   if (decision != nullptr && !decision->pointed.messages.empty())
     return is_pointed_at(stage, view) ? kPointedRank : 0;
   // While time runs, the caption is that of the focus, unless a card has its own.
@@ -98,7 +100,8 @@ bool is_in_sight(const Stage& stage, const MessageView& view, Vec2 at) {
   // While a run plays, its stops only dim the others, or the picture would cut.
   const bool is_still =
       stage.decision != nullptr && stage.decision->is_current && !stage.frame.clock && !stage.ui.frozen();
-  if (!is_still || length(vec(ImGui::GetIO().MousePos) - at) < kNear) return true;
+  if (!is_still || stage.frame.waiting.is_shown || length(vec(ImGui::GetIO().MousePos) - at) < kNear)
+    return true;
   if (!shows_step(stage) || !stage.decision->pointed.messages.empty()) return rank_of(stage, view) > 0;
   return is_sent_in_step(stage, view) && !raft::is_response(view.message.type) && !is_routine(view) &&
          !view.message.heartbeat && !stage.rows;
@@ -122,9 +125,7 @@ Pen lead_pen(const Stage& stage, Rgb color = 0) { return stage.ui.semibold(stage
 // The sender still has the same snapshot, unless it has taken another one meanwhile.
 void add_snapshot_state(const Stage& stage, const raft::Message& message, FeaturedMessage& lead) {
   lead.is_snapshot = message.type == raft::MessageType::MsgSnap && message.snapshot != nullptr;
-  const MemberView* sender = lead.is_snapshot ? find_member(stage.frame, message.from) : nullptr;
-  if (sender != nullptr && sender->saved_index == message.snapshot->index && !sender->saved_store.empty())
-    lead.label += ": " + newest_values(sender->saved_store, lead_pen(stage), 6 * stage.font);
+  lead.label += state_in_snapshot(stage, message);
 }
 
 // Texts that refer to a message quote its label, so entries travel as cells only where no text leads.
@@ -254,6 +255,13 @@ void lay_out_arrived(Stage& stage) {
         return view.message.type == raft::MessageType::MsgSnap && is_sent_in_step(stage, view);
       }))
     return;
+  // After a move by hand the user knows what has arrived, and its reply needs the link.
+  const auto is_reply_to_it = [&](const MessageView& view) {
+    return is_stacked(stage, view) && view.message.from == mark->server && view.message.to == mark->peer;
+  };
+  if (stage.frame.waiting.is_by_hand &&
+      std::any_of(stage.frame.messages.begin(), stage.frame.messages.end(), is_reply_to_it))
+    return;
   FeaturedMessage& lead = stage.arrived;
   const bool is_lost = mark->cause == Cause::Loss;
   if (const Route* route =
@@ -282,6 +290,12 @@ void draw_lead_label(const Stage& stage, const FeaturedMessage& lead, bool is_ho
   Ui& ui = stage.ui;
   if (!lead.cargo.empty() && placed.form == 0) {
     draw_cargo(stage, lead, placed.box);
+    return ui.region(region, placed.box);
+  }
+  // Among the messages that wait, one that is gone must not look like another.
+  if (&lead == &stage.arrived && !stage.stacks.empty()) {
+    draw_text(ui.list(), lead_pen(stage, lead.color), placed.box.center(),
+              placed.form == 0 ? std::string_view(lead.label) : lead.brief, Align::Center);
     return ui.region(region, placed.box);
   }
   if (lead.is_snapshot) {
@@ -363,6 +377,18 @@ void draw_quiet(const Stage& stage) {
 
 }  // namespace
 
+Words state_in_snapshot(const Stage& stage, const raft::Message& message) {
+  const bool is_snapshot = message.type == raft::MessageType::MsgSnap && message.snapshot != nullptr;
+  const MemberView* sender = is_snapshot ? find_member(stage.frame, message.from) : nullptr;
+  if (sender == nullptr || sender->saved_index != message.snapshot->index || sender->saved_store.empty())
+    return {};
+  return ": " + newest_values(sender->saved_store, lead_pen(stage), 6 * stage.font);
+}
+
+float end_of_way(const MessageView& message, const Route& route) {
+  return !message.doomed ? 1 : message.link_cut ? route.cut_at : kDropsAt;
+}
+
 Vec2 message_at(const Stage& stage, const MessageView& message) {
   const Rect& label = &message == stage.leading.message && stage.placer.is_placed()
                           ? stage.placer.placed(stage.leading.handle).box
@@ -404,7 +430,7 @@ void lay_out_messages(Stage& stage) {
   for (const MessageView& view : frame.messages) {
     const Route* route = route_of(stage, view.message.from, view.message.to);
     stage.message_at.push_back(kNowhere);
-    if (route == nullptr) continue;
+    if (route == nullptr || is_stacked(stage, view)) continue;
     const FeaturedMessage::Arrow arrow = arrow_of(stage, view, *route, shown_us);
     stage.message_at.back() = arrow.curve.at(arrow.head);
     std::uint32_t& dots = dotted[static_cast<std::size_t>(route - stage.kept.routes.data())];
@@ -460,7 +486,7 @@ void draw_messages(const Stage& stage, const Hovered& hovered) {
     const bool pointed = !stage.frame.annotations.empty() &&
                          annotate(stage, {Annotated::Message, {}, {}, message.id}, at, kMessageRadius + 2);
     const bool chosen = stage.selection.message == message.id;
-    if (!chosen && !pointed && hovered.message != &message) continue;
+    if ((!chosen && !pointed && hovered.message != &message) || is_stacked(stage, message)) continue;
     const Rect label =
         &message == stage.leading.message ? stage.placer.placed(stage.leading.handle).box : Rect();
     const Rect around = label.empty() ? box_around(at, {22, 22}) : label.inset(-3, -3);

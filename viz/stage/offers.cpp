@@ -45,7 +45,7 @@ void add_disk_offers(Stage& stage, const MemberView& member, bool is_opening) {
   OfferBar& bar = stage.kept.bar;
   const bool runs = member.process == Process::Running;
   if (is_opening && runs && is_free_play(stage)) {
-    bar.has_snapshot = true;
+    bar.has_snapshot = !stage.ui.narrow();  // or the bar would cover other servers
     bar.has_tear = shows_disks(stage);
   }
   if (bar.has_snapshot)
@@ -53,6 +53,26 @@ void add_disk_offers(Stage& stage, const MemberView& member, bool is_opening) {
                             runs && member.status.applied > member.saved_index});
   if (bar.has_tear)
     stage.offers.push_back({"offer.tear_write", "Tear a write", about(Kind::TearWrite, member.id), runs});
+}
+
+void add_read_offer(Stage& stage, const MemberView& member, bool is_opening) {
+  OfferBar& bar = stage.kept.bar;
+  if (is_opening) bar.has_read = (bar.acts & bit_of(Act::Propose)) != 0 && !stage.selection.guide.plain;
+  if (bar.has_read)
+    stage.offers.push_back(
+        {"offer.read", "Read", next_read(stage.frame, member.id), member.process == Process::Running});
+}
+
+void add_timer_offers(Stage& stage, const MemberView& member, bool is_opening) {
+  OfferBar& bar = stage.kept.bar;
+  const std::vector<Offer> now =
+      stage.frame.waiting.is_shown ? timer_offers(stage.frame, member) : std::vector<Offer>();
+  if (is_opening) bar.timers = now;
+  for (const Offer& offer : bar.timers) {
+    stage.offers.push_back({Words("offer.") + offer.name, Words(offer.label), offer.command,
+                            std::any_of(now.begin(), now.end(),
+                                        [&](const Offer& one) { return one.command == offer.command; })});
+  }
 }
 
 void add_member_offers(Stage& stage, const MemberView& member, bool is_opening) {
@@ -73,6 +93,8 @@ void add_member_offers(Stage& stage, const MemberView& member, bool is_opening) 
     stage.offers.push_back(
         {Words("offer.") + control.name, control.words(), std::move(command), is_enabled, is_power});
   }
+  add_read_offer(stage, member, is_opening);
+  add_timer_offers(stage, member, is_opening);
   add_disk_offers(stage, member, is_opening);
 }
 
@@ -93,16 +115,22 @@ void add_moves(Stage& stage, raft::NodeId server, raft::NodeId to = raft::kNone)
 // Returns where the thing is, or nullopt if it has gone.
 std::optional<Vec2> add_offers(Stage& stage, bool is_opening) {
   const Subject subject = stage.selection.subject();
+  if (const WaitingStack* stack = chosen_client_stack(stage)) {
+    for (const Offer& offer : client_message_offers(*stack->client))
+      stage.offers.push_back({Words("offer.") + offer.name, Words(offer.label), offer.command});
+    return stack->at;
+  }
   for (const MessageView& message : stage.frame.messages) {
     if (message.id != subject.message) continue;
     if (stage.selection.guide.moves) {
       add_moves(stage, message.message.from, message.message.to);
       return message_at(stage, message);
     }
-    for (const Offer& offer : message_offers(message)) {
+    for (const Offer& offer : message_offers(stage.frame, message)) {
       const sim::Command::Kind kind = offer.command.kind;
-      if (!offer.asks && (kind == sim::Command::Kind::Drop || kind == sim::Command::Kind::Delay))
-        stage.offers.push_back({Words("offer.") + offer.name, Words(offer.label), offer.command});
+      if (kind == sim::Command::Kind::Deliver || kind == sim::Command::Kind::Drop)
+        stage.offers.push_back(
+            {Words("offer.") + offer.name, Words(offer.label), offer.command, !message.is_held});
     }
     return message_at(stage, message);
   }
@@ -143,10 +171,15 @@ float cost_of_covering(const Stage& stage, const Rect& box, Vec2 subject, float 
   if (distance_to(subject, box) < radius) cost += 5000;
   for (const Vec2 server : stage.at) {
     if (const float depth = stage.radius - distance_to(server, box); depth > 0) cost += 100 + 10 * depth;
+    if (box.contains(server)) cost += 1000;
   }
   for (const Rect& button :
        {stage.client, stage.switcher, stage.disks_button, stage.add_server, stage.remove_server}) {
     if (!button.empty() && overlap(button, box)) cost += 200;
+  }
+  if (!stage.stacks.empty() && !stage.placer.is_free(box)) cost += 30;
+  for (const WaitingStack& stack : stage.stacks) {
+    if (overlap(stack.box, box)) cost += 150;
   }
   const Priority least = stage.kept.bar.subject.message != 0 ? Priority::Message : Priority::Count;
   for (const LastPlace& label : stage.kept.last_places) {
@@ -172,7 +205,7 @@ bool place_after_log(Stage& stage) {
 
 // Towards the middle first, where nothing else has a fixed position.
 void place_bar(Stage& stage, Vec2 at) {
-  constexpr std::array<Vec2, 10> kSides{{{0, 1},
+  constexpr std::array<Vec2, 13> kSides{{{0, 1},
                                          {1, 0},
                                          {0.4F, 1},
                                          {0.75F, 0.9F},
@@ -181,18 +214,27 @@ void place_bar(Stage& stage, Vec2 at) {
                                          {-1, 0},
                                          {0.75F, -0.9F},
                                          {1, -0.4F},
-                                         {-0.75F, 0.9F}}};
+                                         {-0.75F, 0.9F},
+                                         {0, 1.4F},
+                                         {0, -1.4F},
+                                         {0, -1.8F}}};
   OfferBar& bar = stage.kept.bar;
-  const float radius = bar.subject.message != 0 ? kMessageRadius : stage.radius;
-  const float away = bar.subject.message != 0 ? 18 * stage.scale() : outer_radius(stage.radius) + 4;
+  const auto stack = std::find_if(stage.stacks.begin(), stage.stacks.end(),
+                                  [&](const WaitingStack& one) { return one.at == at; });
+  const bool is_of_message = bar.subject.message != 0 || stack != stage.stacks.end();
+  const float radius = is_of_message ? kMessageRadius : stage.radius;
+  const Vec2 away =
+      stack != stage.stacks.end()
+          ? Vec2{stack->box.w / 2 + 8, stack->box.h / 2 + 8}
+          : Vec2{1, 1} * (is_of_message ? 18 * stage.scale() : outer_radius(stage.radius) + 4);
   const float down = at.y <= stage.area.center().y ? 1 : -1;
   const float right = at.x <= stage.area.center().x ? 1 : -1;
   float best = std::numeric_limits<float>::max();
   float rank = 0;
   const std::size_t count = stage.offers.size();
-  for (std::size_t lines = count > 6 ? 2 : 1; lines <= (count > 3 ? 2U : 1U); ++lines) {
+  for (std::size_t lines = count > 6 ? 2 : 1; lines <= (count > 6 ? 3U : count > 3 ? 2U : 1U); ++lines) {
     const Vec2 size = arrange_offers(stage, lines);
-    const Vec2 step{right * (away + size.x / 2), down * (away + size.y / 2)};
+    const Vec2 step{right * (away.x + size.x / 2), down * (away.y + size.y / 2)};
     for (const Vec2 side : kSides) {
       const Rect box = stage.placer.inside(box_around(at + Vec2{side.x * step.x, side.y * step.y}, size));
       const float cost =
@@ -238,7 +280,8 @@ void lay_out_offers(Stage& stage) {
     bar.subject = {};
     return;
   }
-  if (!stage.selection.guide.moves) stage.offers.push_back({"offer.more", "More …", std::nullopt});
+  if (!stage.selection.guide.moves && !stage.kept.client_message)
+    stage.offers.push_back({"offer.more", "More …", std::nullopt});
   const OfferBar::View now{stage.area, stage.rows, view.zoom, view.pan};
   const bool follows = !is_opening && (bar.view != now || (bar.follows && !(*bar.follows == *at)));
   if ((is_opening || follows) && !place_after_log(stage)) place_bar(stage, *at);

@@ -65,15 +65,24 @@ struct OfferBar {
   };
   Subject subject;         // empty: the bar is closed
   std::uint32_t acts = 0;  // a bit for each Act that was possible when it opened
+  bool has_read = false;
   bool has_snapshot = false;
   bool has_tear = false;
-  bool is_down = false;    // its server has crashed, so Restart has the place of Crash
-  double swapped_s = -1;   // ImGui's time when `is_down` changed last
-  bool is_folded = false;  // its Crash was pressed, and only Restart is left
+  std::vector<Offer> timers{};  // those that were offered when it opened
+  bool is_down = false;         // its server has crashed, so Restart has the place of Crash
+  double swapped_s = -1;        // ImGui's time when `is_down` changed last
+  bool is_folded = false;       // its Crash was pressed, and only Restart is left
   Rect box;
   std::size_t lines = 1;
   View view;
   std::optional<Vec2> follows;  // the subject's position, while it glides after a change of the view
+};
+
+// Where the label of the messages that wait between two points was in the last frame.
+struct StackPlace {
+  Vec2 from;
+  Vec2 to;
+  Vec2 at;
 };
 
 // Kept from frame to frame: the layout, with the values from which it was computed.
@@ -100,7 +109,9 @@ struct StageKept {
   std::vector<Border> cuts;
   std::vector<Route> routes;  // by sender and receiver; the clients are the last sender
   LabelMemory last_places;
+  std::vector<StackPlace> stack_places;
   OfferBar bar;
+  std::optional<sim::ClientMessage> client_message;  // that was clicked; the bar has its buttons
   double pointer_rests_s = 0;
 };
 
@@ -139,6 +150,19 @@ struct FeaturedMessage {
 struct QuietMessage {
   const MessageView* first;
   FeaturedMessage::Arrow arrow;
+};
+
+// The messages that wait on one link while the clock is paused. The label is that of the selected one, or of the oldest.
+struct WaitingStack {
+  Curve curve;
+  const MessageView* message = nullptr;       // null on the way from or to the clients
+  const ClientMessageView* client = nullptr;  // null between servers
+  std::size_t count = 1;
+  float end = 1;  // less than 1 if it will be lost there
+  Words label{};  // empty if there is room only for a dot
+  Rect box{};     // empty if there is no room even for that
+  Vec2 at{};
+  bool has_cross = false;
 };
 
 // The callouts of one server, as a block beside it.
@@ -240,6 +264,7 @@ struct Stage {
   Passing<SiteLine> site_lines{};
   Passing<Vec2> message_at{};  // of frame.messages
   Passing<QuietMessage> quiet{};
+  Passing<WaitingStack> stacks{};
   FeaturedMessage arrived{};  // what has set the decision off
   FeaturedMessage leading{};  // in flight
   Passing<RequestMark> asked{};
@@ -289,6 +314,7 @@ struct Hovered {  // by the pointer; at most one is set
   const LinkView* link_end = nullptr;
   const Border* cut = nullptr;
   const SiteBox* site = nullptr;
+  const WaitingStack* client = nullptr;  // a request or a reply in flight
 };
 
 // False while an image or a video is drawn.
@@ -373,7 +399,22 @@ void draw_stage_line(const Stage& stage, std::span<const Vec2> points, const Lin
 void lay_out_messages(Stage& stage);
 void lay_out_cargo(Stage& stage);  // REQUIRES: the labels are placed.
 void draw_messages(const Stage& stage, const Hovered& hovered);
+// ": k0=5  x=6" after the label of a snapshot; otherwise empty.
+Words state_in_snapshot(const Stage& stage, const raft::Message& message);
 Vec2 message_at(const Stage& stage, const MessageView& message);  // one of the frame's
+
+// waiting.cpp
+inline bool is_stacked(const Stage& stage, const MessageView& view) {
+  return stage.frame.waiting.is_shown && view.waits;
+}
+// Gives the labels their usual places, which others avoid if they can. REQUIRES: lay_out_messages() was called.
+void lay_out_waiting(Stage& stage);
+void settle_waiting(Stage& stage);  // moves those that more important labels have displaced
+const WaitingStack* chosen_client_stack(const Stage& stage);  // null if there is none
+void choose_client_message(const Stage& stage, const WaitingStack& stack);
+void draw_waiting(const Stage& stage, const Hovered& hovered);
+// The share of its way after which a message will be lost, or 1.
+float end_of_way(const MessageView& message, const Route& route);
 
 // clients.cpp
 void lay_out_requests(Stage& stage);

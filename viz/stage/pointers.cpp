@@ -127,7 +127,7 @@ void add_own_pointers(Stage& stage, std::size_t i) {
 void add_leaders_pointers(Stage& stage, std::size_t i, const MemberView& leader) {
   const MemberView& member = stage.frame.members[i];
   const raft::ProgressView* now = progress_of(leader.status, member.id);
-  if (now == nullptr) return;
+  if (now == nullptr || stage.matrix.progress > 0) return;
   const DecisionMark* decision = stage.decision;
   const DecisionMark::Change* change = change_of(decision, leader.id);
   const bool is_peer = change != nullptr && decision->peer == member.id;

@@ -16,13 +16,15 @@ Stage lay_out_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   lay_out_links(stage);
   lay_out_sites(stage);
   lay_out_messages(stage);
+  lay_out_waiting(stage);
   lay_out_requests(stage);
   lay_out_pointers(stage);
   lay_out_callouts(stage);
   lay_out_corner_labels(stage);
   lay_out_ideas(stage);
   lay_out_offers(stage);
-  stage.placer.place();
+  // A phone has no room for both the notes and the messages that wait.
+  stage.placer.place(ui.narrow() ? Priority::Note : Priority::Corner, [&] { settle_waiting(stage); });
   lay_out_cargo(stage);
   lay_out_travelling_request(stage);
   std::vector<std::string_view>& dropped = ui.kept<DroppedLabels>().names;
@@ -69,6 +71,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_walls(stage, input.hovered);
   draw_requests(stage, input.hovered);
   draw_messages(stage, input.hovered);
+  draw_waiting(stage, input.hovered);
   draw_members(stage, input.hovered);
   draw_badges(stage);
   draw_plates(stage);

@@ -12,6 +12,7 @@ namespace raftarium::viz {
 namespace {
 
 constexpr std::size_t kMaxSpoken = 20;  // messages, requests, and entries of each log
+constexpr std::size_t kMaxSpokenWaiting = 100;
 
 Words from_to(const Frame& frame, raft::NodeId from, raft::NodeId to) {
   return server_name(frame, from) + " to " + server_name(frame, to);
@@ -124,8 +125,17 @@ void list_stage(const Stage& stage) {
             (frame.requests[i].stale ? ", stale" : ""));
   if (ui.unseen_item("network", "The network").clicked)
     selection.ask_for_menu(MenuPage::Acts, raft::kNone, stage.area.center());
-  for (std::size_t i = 0; i < std::min(frame.messages.size(), kMaxSpoken); ++i) {
-    const MessageView& view = frame.messages[i];
+  for (const WaitingStack& stack : stage.stacks) {
+    const ClientMessageView* message = stack.client;
+    if (message != nullptr &&
+        ui.unseen_item((message->is_reply ? "reply." : "request_to.") + digits(message->server.value()),
+                       name_of_client_message(frame, *message))
+            .clicked)
+      choose_client_message(stage, stack);
+  }
+  std::size_t spoken_messages = 0;
+  for (const MessageView& view : frame.messages) {
+    if (++spoken_messages > (view.waits ? kMaxSpokenWaiting : kMaxSpoken)) continue;
     const raft::Message& m = view.message;
     const Words name = "Message " + from_to(frame, m.from, m.to) +
                        (view.doomed ? ", will be lost: " : ": ") +

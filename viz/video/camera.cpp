@@ -18,12 +18,11 @@ Camera::Camera(const Fonts& fonts, lab::Scenario scenario, CaptureOptions captur
 }
 
 base::Status Camera::check_pace() const {
-  if (capture_.pace && capture_.pace->back().time_us < capture_.to_us) {
-    return base::Error{"at the speed auto, the video would have more than " +
-                       std::to_string(kMostPictures) +
-                       " frames: choose a shorter time range or a fixed speed"};
-  }
-  return {};
+  if (!capture_.pace || std::ssize(*capture_.pace) < kMostPictures) return {};
+  return base::Error{std::string(capture_.is_auto ? "at the speed auto" : "with its moves by hand") +
+                     ", the video would have more than " + std::to_string(kMostPictures) +
+                     " frames: choose a shorter time range or a " +
+                     (capture_.is_auto ? "fixed speed" : "lower rate")};
 }
 
 const Pixels& Camera::shoot(int picture) {

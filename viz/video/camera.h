@@ -31,7 +31,7 @@ class Camera {
   int pixel_height() const { return capture_.height * capture_.scale; }
   // Returns what is wrong with the capture's view.
   base::Status check_view() { return renderer_.set(capture_, capture_.from_us); }
-  // Refuses a video that is too long at automatic speed.
+  // Refuses a video that is too long at automatic speed, or with its moves.
   base::Status check_pace() const;
 
   // Renders a picture, counted from 0, and leaves it with the renderer.

@@ -61,6 +61,7 @@ struct CaptureOptions {
   struct Paced {
     std::int64_t time_us;
     PlayClock clock;
+    std::uint64_t move = 0;  // the event of the move that it shows; 0: none
   };
   std::shared_ptr<const std::vector<Paced>>
       pace{};                                   // of each picture, once CaptureRenderer::plan() has set it

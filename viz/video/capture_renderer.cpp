@@ -24,14 +24,16 @@ base::Status CaptureRenderer::follow_link(const std::string& view) {
 }
 
 base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t time_us,
-                                  std::optional<PlayClock> clock) {
+                                  std::optional<PlayClock> clock, std::uint64_t move) {
   capture_ = capture;
   if (!linked_) linked_ = follow_link(capture.view);
   const bool plays = capture.from_us < capture.to_us;
   const std::shared_ptr<const LitRules> lit = plays && frame_.time_us < time_us ? frame_.rules : nullptr;
-  // The screen may have stood between two events of that time.
-  if (const LinkParts view{capture.view, {}};
-      view.has("event") && view.value("t") == std::to_string(time_us)) {
+  const LinkParts view{capture.view, {}};
+  if (move != 0) {
+    timeline_.seek_event(move);
+  } else if (view.has("event") && view.value("t") == std::to_string(time_us)) {
+    // The screen has stood between two events of that time.
     timeline_.seek_place(time_us, sim::Place{});
     const std::uint64_t event = number_in(view.value("event")).value_or(0);
     while (timeline_.event_count() < event && timeline_.place())
@@ -42,7 +44,9 @@ base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t ti
   const CaptureTarget& target = *capture_target_named(capture.target);
   const DockTab::Needs needs = dock_tab(target.tab).needs;
   Looking looking;
-  looking.decision = !plays || time_us >= capture.to_us;
+  looking.decision = !plays || time_us >= capture.to_us || move != 0;
+  looking.waiting = looking.shows_waiting =
+      !side_by_side_ && (move != 0 || (looking.decision && is_at_move(timeline_)));
   looking.trace = needs == DockTab::Needs::Trace;
   frame_ = build_frame(timeline_, looking, std::move(frame_));
   selection_ = {};
@@ -71,20 +75,30 @@ base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t ti
 }
 
 void CaptureRenderer::plan(CaptureOptions& capture) {
-  if (!capture.is_auto || capture.answer || capture.from_us >= capture.to_us) return;
+  if (capture.answer || capture.from_us >= capture.to_us) return;
+  if (!capture.is_auto && !has_moves(timeline_, capture.from_us, capture.to_us)) return;
   constexpr double kLongestStepS = 0.25;  // that Playback takes
-  const int steps = static_cast<int>(std::ceil(1 / kLongestStepS / capture.rate));
+  const int steps = capture.is_auto ? static_cast<int>(std::ceil(1 / kLongestStepS / capture.rate)) : 1;
+  const double step_s = 1.0 / capture.rate / steps;
   Playback playback;
+  ReplayedMove last_move;
   std::vector<CaptureOptions::Paced> pace{{capture.from_us, playback.clock().value_or(PlayClock())}};
-  while (pace.back().time_us < capture.to_us && std::ssize(pace) < kMostPictures) {
+  while (std::ssize(pace) < kMostPictures) {
     CaptureOptions::Paced now = pace.back();
-    for (int step = 0; step < steps; ++step) {
-      static_cast<void>(set(capture, now.time_us, now.clock));  // Camera::check_view() reports it
+    std::optional<ReplayedMove> move;
+    for (int step = 0; step < steps && !move; ++step) {
+      static_cast<void>(set(capture, now.time_us, now.clock, now.move));  // Camera::check_view() reports it
       const std::int64_t forward_us =
-          playback.advance(1.0 / capture.rate / steps, &timeline_, capture.to_us, &focus_timer_);
-      now = {std::min(capture.to_us, now.time_us + forward_us), playback.clock().value_or(PlayClock())};
+          capture.is_auto ? playback.advance(step_s, &timeline_, capture.to_us, &focus_timer_)
+                          : std::llround(step_s * capture.speed * 1e6);
+      const std::int64_t to_us = std::min(capture.to_us, now.time_us + forward_us);
+      move = next_replayed_move(timeline_, to_us);
+      now = {move ? move->time_us : to_us, playback.clock().value_or(PlayClock()), move ? move->event : 0};
     }
-    pace.push_back(now);
+    if (!move && pace.back().time_us == capture.to_us) break;
+    const double shown_s = move ? seconds_to_show(*move, std::exchange(last_move, *move)) : 0;
+    pace.insert(pace.end(), std::max<std::size_t>(1, static_cast<std::size_t>(shown_s * capture.rate)),
+                now);
   }
   capture.pace = std::make_shared<const std::vector<CaptureOptions::Paced>>(std::move(pace));
 }
@@ -92,8 +106,10 @@ void CaptureRenderer::plan(CaptureOptions& capture) {
 void CaptureRenderer::set_picture(const CaptureOptions& capture, int picture) {
   const auto number = static_cast<std::size_t>(picture);
   if (capture.answer) return set_shot(capture, number);
+  const CaptureOptions::Paced* paced = capture.pace ? &capture.pace->at(number) : nullptr;
   static_cast<void>(set(capture, capture.time_of(picture),  // Camera::check_view() reports it
-                        capture.pace ? std::optional(capture.pace->at(number).clock) : std::nullopt));
+                        paced != nullptr && capture.is_auto ? std::optional(paced->clock) : std::nullopt,
+                        paced != nullptr ? paced->move : 0));
 }
 
 void CaptureRenderer::set_shot(const CaptureOptions& capture, std::size_t shot) {
@@ -130,6 +146,7 @@ void CaptureRenderer::draw_shot(Ui& ui, Rect area) {
 void CaptureRenderer::draw(Ui& ui, Rect area) {
   const Ui::Scope scope(ui, "capture.");  // a preview shares its Ui with the laboratory
   if (capture_.answer) return draw_shot(ui, area);
+  if (frame_.waiting.is_shown) ui.set_live(false);
   const CaptureTarget& target = *capture_target_named(capture_.target);
   if (side_by_side_ && target.stage) {
     if (capture_.captions) draw_lanes(side_by_side_->sides(), *this, ui, area.cut_bottom(kLanesHeight));

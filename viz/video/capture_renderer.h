@@ -20,11 +20,12 @@ class CaptureRenderer : private CommandSink {
  public:
   explicit CaptureRenderer(lab::Scenario scenario) : timeline_(std::move(scenario)) {}
 
-  // Goes to this time. Returns what is wrong with the capture's view; the rest of it applies.
+  // Goes to this time, or to this `move` of it (CaptureOptions::Paced). Returns what is wrong with the capture's view; the rest of it applies.
   // REQUIRES: check(capture) has succeeded.
-  base::Status set(const CaptureOptions& capture, std::int64_t time_us,
-                   std::optional<PlayClock> clock = {});
-  // Plays a video at automatic speed once, and sets its pace. That ends early if it needs more than kMostPictures.
+  base::Status set(const CaptureOptions& capture, std::int64_t time_us, std::optional<PlayClock> clock = {},
+                   std::uint64_t move = 0);
+  // Plays a video once, and sets its pace, if it has automatic speed or moves by hand. That ends early if it needs more
+  // than kMostPictures.
   void plan(CaptureOptions& capture);
   // Goes to a picture of a video, counted from 0.
   void set_picture(const CaptureOptions& capture, int picture);

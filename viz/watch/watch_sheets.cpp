@@ -55,7 +55,8 @@ void draw_body_sheet(const WatchRoom& room, const check::Line& sent, Sheet& shee
       sheet.pair(field_text(base::beginning(name, 18)), field_text(value.raw()));
   }
   for (const MessageView& message : room.asked.frame.messages) {
-    if (message.id == sent.number && room.can_act) sheet.offers(message_offers(message), room.asked);
+    if (message.id == sent.number && room.can_act)
+      sheet.offers(message_offers(room.asked.frame, message), room.asked);
   }
 }
 

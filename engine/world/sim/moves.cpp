@@ -34,7 +34,8 @@ base::Status World::check_client_message(const Command& command) const {
   if (command.message != 0 || (command.request != 0 && command.reply != 0))
     return base::Error{R"(expected one of "message", "request" and "reply", got several)"};
   const ClientMessage message = client_message_of(command);
-  if (std::ranges::binary_search(client_messages(), message)) return {};
+  const std::vector<ClientMessage> in_flight = client_messages();
+  if (std::binary_search(in_flight.begin(), in_flight.end(), message)) return {};
   return base::Error{base::text(message.is_reply ? "the reply to " : "", "request ", message.request,
                                 " is not in flight")};
 }
@@ -43,7 +44,8 @@ base::Status World::check_move(const Command& command) const {
   using Kind = Command::Kind;
   if (command.kind == Kind::DropAll) {
     const auto is_under_way = [&](const auto& flight) { return !has_arrived(flight.second); };
-    if (std::ranges::any_of(flights(), is_under_way) || !client_messages().empty()) return {};
+    if (std::any_of(flights().begin(), flights().end(), is_under_way) || !client_messages().empty())
+      return {};
     return base::Error{"no message is in flight"};
   }
   if (command.kind == Kind::Retry) {
@@ -54,7 +56,8 @@ base::Status World::check_move(const Command& command) const {
     if (now_us_ >= request.sent_us + config_.request_deadline_us)
       return base::Error{"the deadline of " + which + " has passed"};
     const auto is_its_own = [&](const ClientMessage& message) { return message.request == request.id; };
-    if (request.has_answer() || std::ranges::any_of(client_messages(), is_its_own))
+    const std::vector<ClientMessage> in_flight = client_messages();
+    if (request.has_answer() || std::any_of(in_flight.begin(), in_flight.end(), is_its_own))
       return base::Error{which + " or its reply is still in flight"};
     return {};
   }

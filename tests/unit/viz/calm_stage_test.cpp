@@ -290,7 +290,8 @@ TEST_SUITE("calm stage") {
     }
   }
 
-  TEST_CASE("Pause freezes the picture, and a step then brings up its decision") {
+  TEST_CASE(
+      "Pause keeps the caption and labels what is in flight, and a step then brings up its decision") {
     for (const std::string arrangement : {"ring", "rows"}) {
       CAPTURE(arrangement);
       CalmScreen screen;
@@ -298,17 +299,19 @@ TEST_SUITE("calm stage") {
                   arrangement, 505'000);
       screen.play_until_entry_travels();
       const auto picture = [&] {
-        const std::vector<NotedText> texts = screen.written();
-        return std::pair(screen.words_in("stage", texts) + screen.words_in("panel.caption", texts),
-                         screen.places_of("message."));
+        return std::pair(screen.words_in("panel.caption"), screen.places_of("member."));
       };
       screen.app().steer(cmd::TogglePlay{});
       const auto last = picture();
-      REQUIRE_FALSE(last.second.empty());
       screen.come_to_rest();
       REQUIRE(screen.view("playing") == "false");
-      EXPECT(picture().first == last.first);
-      EXPECT(picture().second == last.second);
+      EXPECT(picture() == last);
+      REQUIRE(screen.frame().waiting.messages > 0);
+      for (const MessageView& view : screen.frame().messages) {
+        const std::string stack =
+            base::text("waiting.", view.message.from.value(), '.', view.message.to.value());
+        if (!view.message.entries.empty()) EXPECT(screen.words_in(stack) == "x=1\n");
+      }
       EXPECT_FALSE(screen.has("stage.decision"));
       screen.key(ImGuiKey_RightArrow);
       EXPECT(screen.has("stage.decision"));
@@ -411,7 +414,7 @@ TEST_SUITE("calm stage") {
           return all;
         };
         const auto opened = buttons();
-        REQUIRE(opened.size() == 6);
+        REQUIRE(opened.size() == (size == kCalmWindows[0] ? 7U : 6U));
         for (const auto& [name, box] : opened) {
           for (const Vec2 server : screen.places_of("member.")) EXPECT_FALSE(box.contains(server));
         }
@@ -487,9 +490,9 @@ TEST_SUITE("calm stage") {
     }
   }
 
-  TEST_CASE("a click on a message stops time and offers to drop or delay it") {
+  TEST_CASE("a click on a message stops time and offers to drop or deliver it") {
     CalmScreen screen;
-    for (const std::string offer : {"offer.message.drop", "offer.message.delay"}) {
+    for (const std::string offer : {"offer.message.drop", "offer.message.deliver"}) {
       CAPTURE(offer);
       screen.open(calm_scenario(3, R"(, {"at": "500ms", "do": "put", "key": "x", "value": "1"})"), "ring",
                   505'000);
@@ -505,14 +508,20 @@ TEST_SUITE("calm stage") {
         }
         return std::int64_t{-1};
       };
-      const std::int64_t planned_us = arrival_us();
-      REQUIRE(planned_us > 0);
-      EXPECT(length(screen.region(offer).center() - screen.region("cargo").center()) < 200);
-      screen.move(screen.region("cargo").center());
+      REQUIRE(arrival_us() > 0);
+      screen.come_to_rest();
+      const raft::NodeId to = std::find_if(screen.frame().messages.begin(), screen.frame().messages.end(),
+                                           [&](const MessageView& one) { return one.id == id; })
+                                  ->message.to;
+      const Vec2 label = screen.region(base::text("message.", id)).center();
+      EXPECT(length(screen.region(offer).center() - label) < 200);
+      screen.move(label);
       screen.come_to_rest();
       EXPECT_FALSE(screen.tooltip().has_value());
       screen.click(offer);
-      EXPECT((offer.ends_with("drop") ? arrival_us() == -1 : arrival_us() > planned_us));
+      EXPECT(arrival_us() == -1);
+      EXPECT((find_member(screen.frame(), to)->entries.size() ==
+              screen.frame().members[0].entries.size()) == offer.ends_with("deliver"));
       EXPECT_FALSE(screen.has(offer));
     }
   }

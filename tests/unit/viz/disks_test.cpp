@@ -343,7 +343,7 @@ TEST_SUITE("disks on the stage") {
            ++step)
         screen.click("transport.step");
       screen.draw(6, Screen::kLongPictureS);
-      EXPECT(screen.says("stage.leading", "snapshot: k0=5  x=6"));
+      EXPECT(screen.says("waiting.1.3", "snapshot: k0=5  x=6"));
       screen.go_to(3000);
       EXPECT(screen.says("snapshot.3", "x=6"));
     }

@@ -306,11 +306,13 @@ TEST_SUITE("first sight") {
     }
   }
 
-  TEST_CASE("a read during a pause is played") {
+  TEST_CASE("a read during a pause waits to be delivered") {
     FreePlayer visitor;
     visitor.click("transport.play");
     visitor.click("stage.read");
-    EXPECT(visitor.view("playing") == "true");
+    EXPECT(visitor.view("playing") == "false");
+    REQUIRE(visitor.frame().waiting.clients.size() == 1);
+    EXPECT(visitor.frame().waiting.clients.front().label == "read x");
   }
 }
 

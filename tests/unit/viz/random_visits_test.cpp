@@ -157,9 +157,37 @@ class Visit : public Viewer {
     act_and_watch(about(sim::Command::Kind::Restart, id), 5);
   }
 
+  // Pauses, and is the network for a while.
+  void make_moves() {
+    screen_.app().set_playing(false);
+    for (std::size_t moves = below(25); moves > 0; --moves) {
+      screen_.draw(2);
+      std::vector<std::string> things = screen_.regions();
+      std::erase_if(things, [](const std::string& name) {
+        return !name.starts_with("waiting.") && !name.starts_with("member.") && name != "deliver_next" &&
+               name != "drop_all" && name != "retry" && name != "stage.write";
+      });
+      if (things.empty()) break;
+      screen_.quick_click(things[below(things.size())]);
+      std::vector<std::string> offers = screen_.regions();
+      std::erase_if(offers, [](const std::string& name) {
+        return !name.starts_with("offer.") || name == "offer.more";
+      });
+      if (!offers.empty()) screen_.quick_click(offers[below(offers.size())]);
+      if (screen_.view("playing") == "true") report("a move starts the clock", "");
+      if (screen_.frame().violations > 0)
+        report("a move breaks a safety property", screen_.frame().broken.front().why);
+    }
+    screen_.key(ImGuiKey_Escape);
+    forget_expectations();
+  }
+
   void gesture() {
-    const std::size_t choice = below(21);
-    if (choice >= 20) {
+    const std::size_t choice = below(23);
+    if (choice >= 21) {
+      trace("> moves by hand");
+      make_moves();
+    } else if (choice >= 20) {
       act_and_watch(about(sim::Command::Kind::Snapshot, leader_or_any()), 4);
     } else if (choice >= 18) {
       tear_write();
@@ -204,13 +232,20 @@ class ReplayViewer : public Viewer {
   ReplayViewer(const lab::Journal& journal, double frame_s, std::string scope)
       : Viewer(frame_s, std::move(scope)), journal_(journal) {}
 
-  void pass(std::int64_t time_us) {
-    for (; next_ < journal_.size() && journal_[next_].time_us <= time_us; ++next_) forget_expectations();
+  // Returns false while time stands still for a move.
+  bool pass(const Frame& frame) {
+    for (; next_ < journal_.size() && journal_[next_].time_us <= frame.time_us; ++next_)
+      forget_expectations();
+    // The caption of the last move stays for a moment, and has been read by then.
+    if (frame.waiting.is_shown) moved_s_ = now_s();
+    if (now_s() < moved_s_ + 0.2) forget_expectations();
+    return !frame.waiting.is_shown;
   }
 
  private:
   const lab::Journal& journal_;
   std::size_t next_ = 0;
+  double moved_s_ = -1;
 };
 
 constexpr double kReplayFrameS = 1.0 / 20;
@@ -230,7 +265,7 @@ std::string faults_as_figure(Screen& screen, bool is_reduced) {
     const auto state = nlohmann::json::parse(figure.state_json());
     if (state.at("playing") == false) break;
     const auto field = [&](const char* name) { return state.value(name, "") + " "; };
-    viewer.pass(figure.frame().time_us);
+    if (!viewer.pass(figure.frame())) continue;
     viewer.see(figure.frame(), figure.ui().regions(), field("what"), field("why"),
                field("what") + field("why") + field("when"), true);
   }
@@ -261,7 +296,7 @@ std::string faults_as_video(Screen& screen, bool is_auto) {
       ImGui::End();
       ui.end();
     });
-    viewer.pass(renderer.frame().time_us);
+    if (!viewer.pass(renderer.frame())) continue;
     viewer.see(renderer.frame(), ui.regions(),
                sentence_in(ui.regions().find("capture.caption.what"), texts),
                sentence_in(ui.regions().find("capture.caption.why"), texts),

@@ -292,14 +292,14 @@ TEST_SUITE("answers on the screen") {
     EXPECT_FALSE(student.has("answer.step.1"));  // that is about the answer's own run
   }
 
-  TEST_CASE("a reader who crashes a server is told that the run is theirs, and can go back") {
+  TEST_CASE("a reader who crashes a server has taken over, and can go back") {
     Asker student("?answer=longest-log&step=2");
     const std::uint64_t digest = student.frame().digest;
     for (const bool undoes : {false, true}) {
       student.app().act(about(sim::Command::Kind::Crash, raft::NodeId(3)));
       student.draw(3);
-      EXPECT(student.card().title == "This run is now yours.");
-      undoes ? student.app().workbench().steer(cmd::Undo{}) : student.push("card.next");
+      EXPECT(student.sentence_in("caption.what").starts_with("S3 crashes."));
+      undoes ? student.app().workbench().steer(cmd::Undo{}) : student.push("back_to_step");
       student.draw(3);
       EXPECT(student.card().step == 1);
       EXPECT(student.frame().digest == digest);
@@ -376,9 +376,9 @@ TEST_SUITE("answers on the screen") {
   TEST_CASE(
       "files of a changed answer warn of its later sentences, and a session keeps its rows and its tab") {
     Asker student("?answer=longest-log&step=2");
+    student.click("answer.laboratory");
     student.app().act(about(sim::Command::Kind::Crash, raft::NodeId(3)));
     student.draw(3);
-    student.click("answer.laboratory");
     student.app().act(about(sim::Command::Kind::Restart, raft::NodeId(3)));
     student.draw(3);
     const lab::Scenario branch = student.app().workbench().timeline().recording(true);

@@ -230,8 +230,8 @@ TEST_SUITE("faults") {
     EXPECT(find(held.id) == nullptr);
     const MessageView now = choose();
     cluster.click("act.message.deliver");
-    REQUIRE(find(now.id) != nullptr);  // it arrives with the next event
-    EXPECT(find(now.id)->deliver_us == cluster.frame().time_us);
+    EXPECT(find(now.id) == nullptr);
+    EXPECT(cluster.frame().decision->server == cluster.follower);
   }
 }
 

@@ -211,8 +211,8 @@ TEST_SUITE("menus") {
     does("drop", [&] { return flying() == nullptr; });
     does("delay", [&] { return flying() != nullptr && flying()->deliver_us > message.deliver_us; });
     does("duplicate", [&] { return menus.frame().messages.size() == count + 1; });
-    // It arrives with the next event.
-    does("deliver", [&] { return flying() != nullptr && flying()->deliver_us <= menus.frame().time_us; });
+    does("deliver",
+         [&] { return flying() == nullptr && menus.frame().decision->server == message.message.to; });
   }
 
   TEST_CASE("a removed member votes again, and replaces another one through a joint configuration") {

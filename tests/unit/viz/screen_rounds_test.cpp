@@ -178,16 +178,17 @@ TEST_SUITE("Invent Raft on the screen") {
     EXPECT(reader.watch_step() >= 1.75);
   }
 
-  TEST_CASE("after an action outside of the turn, time runs for one second") {
+  TEST_CASE("an action outside of the turn takes over, and one press returns to the round") {
     Asker reader("?answer=invent-timeouts&position=4&step=1");
     const std::int64_t start_us = reader.frame().time_us;
+    const std::uint64_t digest = reader.frame().digest;
     reader.click("member.4");
     reader.click("offer.crash");
-    REQUIRE(reader.view("playing") == "true");
-    for (int frames = 0; reader.view("playing") == "true"; ++frames, reader.draw(1, 0.25))
-      REQUIRE(frames < 200);
-    EXPECT(
-        (reader.frame().time_us >= start_us + 1'000'000 && reader.frame().time_us < start_us + 1'200'000));
+    reader.draw(10, 0.25);
+    EXPECT(reader.frame().time_us == start_us);
+    EXPECT(reader.frame().members[3].process == Process::Crashed);
+    reader.push("back_to_step");
+    EXPECT(reader.frame().digest == digest);
   }
 
   TEST_CASE("in the first turn, a crash empties the log at once") {

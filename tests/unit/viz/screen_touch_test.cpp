@@ -175,6 +175,9 @@ TEST_SUITE("touch") {
       telephone.click(std::string("menu.") + page);
       walk.popup();
     }
+    telephone.app().steer(cmd::ByHand::DropAll);  // the label of a message may cover the link's end
+    telephone.key(ImGuiKey_Escape);
+    telephone.finish_gliding();
     telephone.click("link.3.4");
     walk.popup();
 

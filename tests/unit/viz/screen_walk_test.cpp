@@ -111,14 +111,10 @@ TEST_SUITE("walking") {
       EXPECT(walker.frame().digest == digest);
     };
     const std::int64_t due = walker.flying(id)->deliver_us;
-    does(0, [&] { return walker.flying(id) == nullptr && walker.traced(id).lost; });
-    does(1, [&] { return walker.flying(id)->deliver_us > due; });
-    does(3, [&] { return walker.frame().messages.size() == all.size() + 1; });
-    does(4, [&] {
-      const MessageView* message = walker.flying(id);
-      // It arrives with the next event.
-      return message != nullptr && message->deliver_us <= walker.frame().time_us;
-    });
+    does(0, [&] { return walker.flying(id) == nullptr && !walker.traced(id).lost; });
+    does(1, [&] { return walker.flying(id) == nullptr && walker.traced(id).lost; });
+    does(2, [&] { return walker.flying(id)->deliver_us > due; });
+    does(4, [&] { return walker.frame().messages.size() == all.size() + 1; });
   }
 
   TEST_CASE("J goes through the links, and X cuts the selected one in one direction") {

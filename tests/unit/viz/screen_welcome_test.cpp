@@ -258,11 +258,12 @@ TEST_SUITE("the first visit") {
     }
   }
 
-  TEST_CASE("a suggestion starts a paused cluster") {
+  TEST_CASE("a suggestion leaves a paused cluster paused") {
     FreePlayer visitor;
     visitor.app().set_playing(false);
     visitor.click("try.split");
-    EXPECT(visitor.view("playing") == "true");
+    EXPECT(visitor.frame().islands.size() == 2);
+    EXPECT(visitor.view("playing") == "false");
   }
 }
 

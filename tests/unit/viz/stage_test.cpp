@@ -288,7 +288,7 @@ TEST_SUITE("stage") {
     screen.step_to("gets a client's write");
     const MessageView sent = screen.frame().messages.back();
     screen.go_to((sent.sent_us + sent.deliver_us) / 2);
-    EXPECT(screen.has("cargo"));
+    EXPECT(screen.has(base::text("waiting.", sent.message.from.value(), '.', sent.message.to.value())));
     screen.click("message." + std::to_string(sent.id));
     EXPECT(screen.view("message") != "0");
     screen.key(ImGuiKey_Escape);

@@ -181,7 +181,7 @@ std::set<std::string> commands_and_activities() {
   AllCommands::list(names);
   for (std::size_t kind = 0; kind < sim::kCommandKinds; ++kind)
     names.insert(action_name(static_cast<sim::Command::Kind>(kind)));
-  for (const auto& file : std::filesystem::directory_iterator("viz/app")) {
+  for (const auto& file : std::filesystem::recursive_directory_iterator("viz/app")) {
     std::istringstream header(file.path().extension() == ".h" ? text_of_file(file.path()) : "");
     for (std::string line; std::getline(header, line);) {
       const std::size_t end = line.find(" : public ");

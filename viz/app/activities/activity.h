@@ -80,6 +80,7 @@ class Activity : public FrameFilter {
   virtual bool takes_command(const sim::Command& /*command*/) { return false; }
   // Returns why the command is not allowed here, or an empty text.
   virtual std::string refusal(const sim::Command& /*command*/) const { return {}; }
+  virtual void will_act(const sim::Command& /*command*/) {}  // it is allowed, and possible
   virtual void acted(const sim::Command& command, bool on_new_branch);
 
   // True if time and the user's commands have to wait for the jobs of Workbench::loader().

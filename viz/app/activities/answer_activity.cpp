@@ -132,7 +132,6 @@ lab::Resumable<> AnswerActivity::play_to(classroom::AnswerPosition to, Arrival a
                            to.off == position().off && to.step;
   if (is_same_run) {
     played_->position = std::move(to);
-    if (phase() == Phase::Detour) co_return co_await open_run(*played_, arrival);
     co_return co_await approach(arrival);
   }
   auto played = co_await classroom::play_answer_in_parts(*card_.answer, std::move(to));
@@ -245,16 +244,6 @@ Card AnswerActivity::make_card() const {
     card.title = is_unplayable_ ? "This run cannot be played." : "The run is not ready yet.";
     card.busy = !is_unplayable_;
     if (is_unplayable_) card.button = label_of_finish();
-  } else if (phase() == Phase::Detour) {
-    card.title = "This run is now yours.";
-    const bool has_script =
-        std::any_of(played_->run.scenario.actions.begin(), played_->run.scenario.actions.end(),
-                    [&](const lab::Action& action) { return action.at_us > since().time_us; });
-    card.verdict =
-        has_script ? "The steps no longer describe it, but their scripted faults and requests still happen."
-        : is_round() ? "The steps no longer describe it. Time runs for a second after each action."
-                     : "The steps no longer describe it. Keep playing, or go back.";
-    card.button = "Back to the steps";
   } else if (played_) {
     card.step = step();
     card.steps = played_->run.ends.size();
@@ -309,7 +298,6 @@ void AnswerActivity::show_step() {
 }
 
 void AnswerActivity::next() {
-  watch_user();
   if (lacks_run()) return finish();
   if (next_in_round()) return;
   if (phase() == Phase::Ready) return played_ ? go(stop(), Arrival::Plays) : arrive();
@@ -336,7 +324,6 @@ void AnswerActivity::finish() {
 
 void AnswerActivity::back() {
   if (!played_ || back_in_round()) return;
-  if (phase() == Phase::Detour) return go(position(), Arrival::AtOnce);
   go(classroom::stop_before(spec(), stop()).value_or(stop()), Arrival::AtOnce);
 }
 
@@ -345,7 +332,7 @@ void AnswerActivity::previous_moment() {
     highlighted_ = (highlighted_ + 1) % played_->options().size();
     return show_step();
   }
-  if (!presents_ || phase() == Phase::Detour) return back();
+  if (!presents_) return back();
   if (!played_ || phase() == Phase::Ready) return open_previous();
   if (is_round()) return back();
   if (stop().variant != spec().usual && step() <= played_->variant().shared)
@@ -377,25 +364,13 @@ void AnswerActivity::choose(std::size_t number) {
   go(classroom::stop_after_choosing(spec(), {stop().variant, unseen}, number), Arrival::Plays);
 }
 
-void AnswerActivity::acted(const sim::Command& /*command*/, bool /*on_new_branch*/) {
-  if (!played_ || (phase() == Phase::Detour && !is_round())) return;
-  bench().playback().play();  // so that the reader sees what follows
-  enter(Phase::Detour);
-  pace_detour(true);
-}
-
-void AnswerActivity::reverted() {
-  if (phase() == Phase::Detour && timeline().journal().empty()) go(position(), Arrival::AtOnce);
-}
-
 void AnswerActivity::watch_user() {
-  if (played_ && phase() != Phase::Detour && !is_on_course()) enter(Phase::Detour);
+  if (played_ && !is_on_course()) bench().steer(cmd::TakeOver{});
 }
 
 void AnswerActivity::begin_picture(double real_s) {
-  watch_user();
+  if (played_ && !is_on_course()) return watch_user();
   if (scene() == RoundScene::Consequences && phase() == Phase::Stopped) play_consequences(real_s);
-  pace_detour(!bench().playback().playing());
   if (phase() == Phase::Over && bench().playback().playing()) {
     bench().playback().pause();
     // Play replays the run, but in a puzzle that button gives a hint, and a search is shown at the run's end.
@@ -425,14 +400,14 @@ void AnswerActivity::trim(Frame& frame) const {
   const bool is_first_turn = card_.is_built_in() && played_ && played_->attack && frame.members.size() == 1;
   const std::optional<classroom::Outlook> outlook =
       is_first_turn ? classroom::outlook_of(timeline().world()) : bench().selection().guide.outlook;
-  if (outlook && phase() != Phase::Detour) {
+  if (outlook) {
     for (std::size_t i = 0; i < outlook->servers.size(); ++i) {
       if (outlook->servers[i].loses_log) frame.members.at(i).entries.clear();
     }
   }
   // A screen reader would announce the scenario's title, which names the failure, and tell the rules of later rounds.
   frame.scenario_title = card_.answer->question;
-  if (phase() != Phase::Detour) frame.story.clear();
+  frame.story.clear();
 }
 
 std::string AnswerActivity::link_to(const classroom::AnswerPosition& position) const {

@@ -47,8 +47,6 @@ class AnswerActivity final : public StepPlayer {
   void student_changed(bool is_another) override;
   void show_solution() override;
   bool takes_command(const sim::Command& command) override;
-  void acted(const sim::Command& command, bool on_new_branch) override;
-  void reverted() override;
   void too_long(const std::string& refusal) override;
   void searched(const std::string& report, bool done) override;
 
@@ -108,7 +106,7 @@ class AnswerActivity final : public StepPlayer {
   lab::Resumable<> approach(Arrival arrival);
 
   // answer_rounds.cpp. The functions that return a bool say whether they have dealt with the button.
-  std::optional<RoundScene> scene() const;  // nullopt outside of a round, and in a detour
+  std::optional<RoundScene> scene() const;  // nullopt outside of a round
   bool has_won() const;
   bool offers_search() const;
   bool next_in_round();
@@ -124,7 +122,6 @@ class AnswerActivity final : public StepPlayer {
   lab::Resumable<> play_solution();
   lab::Resumable<> try_attack_again(classroom::AnswerPosition to);
   void play_consequences(double real_s);
-  void pace_detour(bool starts_anew);
   void show_promise();
 
   StudentWork& work_;
@@ -143,7 +140,6 @@ class AnswerActivity final : public StepPlayer {
   std::size_t hints_seen_ = 0;
   double unread_s_ = 0;      // of the present caption
   bool is_holding_ = false;  // that caption, until the reader presses Play again
-  std::int64_t detour_stop_us_ = 0;
   std::optional<std::string> search_progress_;
   std::optional<lab::RuleVerdict> verdict_;
 };

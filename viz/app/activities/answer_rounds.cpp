@@ -34,7 +34,7 @@ std::optional<lab::Move> move_of(const sim::Command& command, const lab::Moves& 
 }  // namespace
 
 std::optional<RoundScene> AnswerActivity::scene() const {
-  if (!is_round() || phase() == Phase::Detour) return std::nullopt;
+  if (!is_round()) return std::nullopt;
   return scene_of(*played_, phase() == Phase::Running);
 }
 
@@ -254,8 +254,7 @@ bool AnswerActivity::takes_remote() {
 }
 
 bool AnswerActivity::takes_command(const sim::Command& command) {
-  watch_user();
-  if (!scene() || !(is_in_puzzle(*scene()) || has_won())) return false;
+  if (!scene() || !is_on_course() || !(is_in_puzzle(*scene()) || has_won())) return false;
   const bool awaits_move = scene() == RoundScene::AwaitsMove;
   if (const auto move =
           awaits_move ? move_of(command, played_->attack->next, timeline().world()) : std::nullopt) {
@@ -294,13 +293,6 @@ void AnswerActivity::play_consequences(double real_s) {
   const std::vector<std::size_t>& firsts = played_->attack->first_steps;
   const bool is_move = std::binary_search(firsts.begin(), firsts.end(), step() + 1);
   go(classroom::AnswerStop{spec().usual, step() + 1}, is_move ? Arrival::AtOnce : Arrival::Plays);
-}
-
-// A round has no button to pause, so after an action outside of the turn, time stops by itself.
-void AnswerActivity::pace_detour(bool starts_anew) {
-  constexpr std::int64_t kDetourUs = 1'000'000;
-  if (starts_anew || phase() != Phase::Detour) detour_stop_us_ = timeline().now_us() + kDetourUs;
-  if (is_round() && timeline().now_us() >= detour_stop_us_) bench().playback().pause();
 }
 
 void AnswerActivity::show_promise() {

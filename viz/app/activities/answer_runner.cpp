@@ -7,6 +7,7 @@
 
 #include "base/encoding.h"
 #include "viz/app/activities/answer_activity.h"
+#include "viz/app/activities/taken_over.h"
 
 namespace raftarium::viz {
 namespace {
@@ -138,16 +139,22 @@ void AnswerRunner::go_to_deciding_step(const AnswerCard& card, bool restores_rul
   });
 }
 
-void AnswerRunner::leave_player() {
+void AnswerRunner::leave_player(std::unique_ptr<Activity> next) {
   const bool has_rows = bench_.selection().stage.rows;
-  bench_.begin_free_play();
+  bench_.selection().side = Tab::Answer;
+  bench_.begin(std::move(next));
   bench_.selection().stage.rows = has_rows;
   bench_.playback().pause();
-  bench_.selection().side = Tab::Answer;
   bench_.selection().dock.high = false;
   bench_.selection().chosen = bench_.selection().subject() != Subject{};
   sessions_.announce();
   bench_.note_change();
+}
+
+void AnswerRunner::take_over() {
+  if (!bench_.selection().guide.is_answer() || bench_.is_loading()) return;
+  leave_player(std::make_unique<TakenOver>(bench_, bench_.selection().answer));
+  bench_.refresh();
 }
 
 void AnswerRunner::open_laboratory(const cmd::OpenLaboratory& open) {
@@ -158,7 +165,7 @@ void AnswerRunner::open_laboratory(const cmd::OpenLaboratory& open) {
   const bool restores_rule = shows_rule && card->variant().harms && !is_round(*card->answer);
   if (shows_rule) go_to_deciding_step(*card, restores_rule);
   bench_.loader().then([=, this] {
-    if (is_in_player) leave_player();
+    if (is_in_player) leave_player(std::make_unique<FreePlay>(bench_));
     if (restores_rule)
       bench_.say("This is the run without the harm, to show the line that prevents it.", false);
     if (card != nullptr && open.at_code && !card->answer->code.empty())
@@ -183,6 +190,7 @@ void AnswerRunner::carry_out(const cmd::AnswerCommand& command) {
       [&](const cmd::OpenLaboratory& open) {
         bench_.loader().then([this, open] { open_laboratory(open); }, "The laboratory was not opened.");
       },
+      [&](const cmd::TakeOver&) { take_over(); },
       [&](const cmd::ReadChapter&) {
         if (card != nullptr && host_.open_chapter)
           host_.open_chapter(card->chapter->name + ".html#" + card->answer->id);

@@ -1,6 +1,7 @@
 #pragma once
 // AnswerRunner: opens answers to questions about Raft, in their player or as text beside the user's own run.
 
+#include <memory>
 #include <string>
 
 #include "base/result.h"
@@ -35,7 +36,8 @@ class AnswerRunner {
   base::Status play(const AnswerCard& card);
   base::Status play_as_linked(AnswerCard card, const lab::LinkParts& link);
   void go_to_deciding_step(const AnswerCard& card, bool restores_rule);
-  void leave_player();
+  void leave_player(std::unique_ptr<Activity> next);
+  void take_over();
   void open_laboratory(const cmd::OpenLaboratory& open);
 
   const Host& host_;

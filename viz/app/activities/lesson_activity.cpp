@@ -266,7 +266,8 @@ void LessonActivity::show_step() {
                                                                                              : text::kDone;
       break;
   }
-  if (phase() != Phase::Detour) card.line = card.title;
+  card.keeps_caption = bench().selection().guide.is_taken_over = phase() == Phase::Detour || has_strayed_;
+  if (!card.keeps_caption) card.line = card.title;
   bench().show(std::move(card));
 }
 
@@ -429,10 +430,13 @@ void LessonActivity::back() {
   if (at_ > 0) skip_to(at_ - 1);
 }
 
-void LessonActivity::acted(const sim::Command& command, bool /*on_new_branch*/) {
+void LessonActivity::will_act(const sim::Command& command) {
   const auto is_served = [&](const sim::Command& asked) { return serves(command, asked); };
-  has_acted_ = true;
-  if (!now().by_hand || std::none_of(now().acts.begin(), now().acts.end(), is_served)) has_strayed_ = true;
+  const bool is_asked_for = now().by_hand && std::any_of(now().acts.begin(), now().acts.end(), is_served);
+  if (is_asked_for && phase() != Phase::Detour) return;
+  if (!std::exchange(has_strayed_, true) && phase() == Phase::Running) bench().playback().pause();
+  bench().cancel_script();
+  if (phase() == Phase::Over) show_step();
 }
 
 lab::Resumable<> LessonActivity::follow_users_acts() {

@@ -33,7 +33,8 @@ class LessonActivity : public StepPlayer {
   void hint() override;
   void choose(std::size_t answer) override;
 
-  void acted(const sim::Command& command, bool on_new_branch) override;
+  void will_act(const sim::Command& command) override;
+  void acted(const sim::Command& /*command*/, bool /*on_new_branch*/) override { has_acted_ = true; }
 
   void follow() override;
   void trim(Frame& frame) const override;

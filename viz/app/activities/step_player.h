@@ -2,7 +2,7 @@
 // StepPlayer: plays a run from one stop to the next, for answers and lessons.
 //
 // Its card always describes the picture, because there is a single course of events. If the user acts otherwise or goes
-// to another moment, that is a detour: the card says so and leads back.
+// to another moment, they have taken over: a lesson makes a detour, and an answer gives way to taken_over.h.
 
 #include <cstdint>
 #include <optional>
@@ -42,7 +42,7 @@ class StepPlayer : public Activity {
   bool follows_path_at(const classroom::CourseItem& item) const;
   // Opens what follows in the course or on its first path. After the last item, opens the table of contents.
   void continue_course(const classroom::CourseItem& after) const;
-  // Enters a detour if the user has begun one.
+  // Notices if the user has taken over.
   virtual void watch_user() = 0;
 
   virtual classroom::StepEnd target() const = 0;

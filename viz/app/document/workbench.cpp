@@ -303,12 +303,13 @@ void Workbench::show(std::optional<Card> card) {
 }
 
 bool Workbench::carry_out(const sim::Command& command) {
+  std::string refusal = activity_->refusal(command);
+  if (refusal.empty() && source_.check(command)) activity_->will_act(command);
   const lab::BranchId before = timeline().branch();
   using Act = sim::Command::Kind;
   const bool hits_leader =
       command.node == timeline().world().leader() &&
       (command.kind == Act::Crash || command.kind == Act::Pause || command.kind == Act::Isolate);
-  std::string refusal = activity_->refusal(command);
   const base::Status done = refusal.empty() ? screen_.act(command) : base::Error{std::move(refusal)};
   if (!done && selection().form) {
     selection().form->error = done.error().message;
@@ -325,6 +326,13 @@ bool Workbench::carry_out(const sim::Command& command) {
         false);
   if (command.kind == Act::TearWrite) carry_out(next_put(screen_.frame(), raft::kNone));
   return true;
+}
+
+// A lesson notices by the branch that the user has left its path.
+void Workbench::cancel_script() {
+  if (runs_ || !timeline().cancel_script(is_led())) return;
+  source_.rebuild();
+  screen_.frame();
 }
 
 void Workbench::revise(lab::Scenario scenario, const std::string& name) {
@@ -427,14 +435,33 @@ void Workbench::follow_controls() {
                               view() == View::Watch && !shows_preview_ && !chrome_.shows_exercise() &&
                               !chrome_.shows_game();
   guide.has_few_controls = chrome_.can_hide_controls && !selection().all_controls;
-  guide.suggests_write = guide.request_resumes = false;
+  guide.suggests_write = false;
   if (!chrome_.can_hide_controls || chrome_.settings.kind != SettingsAccess::Kind::All) return;
   const auto& names = changed_settings_.follow(timeline(), built_in_, screen_.frame().cluster_now);
   if (guide.has_few_controls) chrome_.settings.names = names;
 }
 
-void Workbench::advance(double real_s, bool has_dialog) {
+void Workbench::let_time_pass(double real_s) {
   constexpr double kSlowedForPointer = 0.25;
+  const std::int64_t forward_us =
+      playback().advance(real_s * (selection().stage.is_aiming ? kSlowedForPointer : 1), &timeline(),
+                         activity_->stop_us(), source_.focus_timer());
+  if (greets_) return;
+  const std::int64_t to_us =
+      std::max(timeline().now_us(), std::min(timeline().now_us() + forward_us, lab::kMaxDurationUs));
+  if (view() == View::Watch && !is_led()) {
+    playback().play_moves(timeline(), to_us, [&](std::int64_t until_us) { activity_->play(until_us); });
+  } else if (forward_us > 0 && is_led()) {
+    activity_->play(to_us);
+  } else if (forward_us > 0) {
+    timeline().run_until(to_us, kStepsPerFrame);  // the cards of named moments describe a single run
+  }
+  if (forward_us == 0 || timeline().now_us() < lab::kMaxDurationUs) return;
+  playback().pause();
+  say("Paused: a run lasts at most one hour. Go back to continue from there, or start a new run.", false);
+}
+
+void Workbench::advance(double real_s, bool has_dialog) {
   ended_.clear();
   if (!has_cluster()) return;
   if (loader_.is_busy() && !(has_dialog && is_loading())) continue_loading();
@@ -446,23 +473,8 @@ void Workbench::advance(double real_s, bool has_dialog) {
     continue_seek();
   } else if (shows_preview_) {
     preview_.advance(playback(), real_s);
-  } else if (const std::int64_t forward_us =
-                 playback().advance(real_s * (selection().stage.is_aiming ? kSlowedForPointer : 1),
-                                    &timeline(), activity_->stop_us(), source_.focus_timer());
-             forward_us > 0 && !greets_) {
-    const std::int64_t to_us =
-        std::max(timeline().now_us(), std::min(timeline().now_us() + forward_us, lab::kMaxDurationUs));
-    // The cards of named moments describe a single run.
-    if (view() != View::Watch && !is_led()) {
-      timeline().run_until(to_us, kStepsPerFrame);
-    } else {
-      activity_->play(to_us);
-    }
-    if (timeline().now_us() >= lab::kMaxDurationUs) {
-      playback().pause();
-      say("Paused: a run lasts at most one hour. Go back to continue from there, or start a new run.",
-          false);
-    }
+  } else {
+    let_time_pass(real_s);
   }
   if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card &&
       view() == View::Watch && (chrome_.breakpoints & kStopAtMoment) != 0)

@@ -132,6 +132,8 @@ class Workbench {
 
   // Returns false if the command was refused. The user was told why. REQUIRES: has_cluster().
   bool carry_out(const sim::Command& command);
+  // Removes the scenario's actions that are still to come.
+  void cancel_script();
   // Plays a changed scenario up to the present moment: on a new branch if `name` is not empty, otherwise in place of
   // the current one.
   void revise(lab::Scenario scenario, const std::string& name = {});
@@ -154,6 +156,7 @@ class Workbench {
   void continue_loading();
   void approach(std::int64_t time_us, bool is_first);
   void continue_seek();
+  void let_time_pass(double real_s);
   void follow_controls();
   void follow_with_other();
   void forget_ids();

@@ -23,6 +23,7 @@ constexpr std::array<CalloutKind, static_cast<std::size_t>(Kind::Annotation) + 1
     {Kind::Harm, "harm", CalloutShown::Always},
     {Kind::Lost, "lost", CalloutShown::Always},
     {Kind::Stale, "stale", CalloutShown::Always},
+    {Kind::OneRead, "one_read", CalloutShown::Always},
     {Kind::Differs, "differs", CalloutShown::Always},
     {Kind::Tag, "tag", CalloutShown::Always},
     {Kind::ChangedRule, "your_rule", CalloutShown::InFocus},
@@ -41,6 +42,7 @@ constexpr std::array<CalloutKind, static_cast<std::size_t>(Kind::Annotation) + 1
     {Kind::Vote, "vote", CalloutShown::Always},
     {Kind::Fields, "fields", CalloutShown::Always},
     {Kind::Values, "values", CalloutShown::Always},
+    {Kind::Progress, "known", CalloutShown::Always},
     {Kind::Timer, "timer", CalloutShown::Always},
     {Kind::Sync, "sync", CalloutShown::InFocus},
     {Kind::Troubles, "troubles", CalloutShown::InFocus},
@@ -104,14 +106,15 @@ class CalloutList {
               : Callout{Kind::YourDecision, "your decision", "", Tone::Warning});
     }
     add_snapshot();
-    if (!add_stale_read() && !member_.step_down) add_election();
+    const bool has_list_of_reads = add_list_of_reads();
+    if (!has_list_of_reads && !add_stale_read() && !member_.step_down) add_election();
     // The stage has room for one tally, and takes the first.
     const bool follows_read =
         std::any_of(frame_.members.begin(), frame_.members.end(),
                     [this](const MemberView& one) { return followed_read(frame_, one) != nullptr; });
-    if (follows_read) add_read();
+    if (follows_read && !has_list_of_reads) add_read();
     if (is_leader(member_)) add_write(follows_read);
-    if (!follows_read) add_read();
+    if (!follows_read && !has_list_of_reads) add_read();
     add_sync();
     if (is_leader(member_)) add_leadership();
     add_step_down();
@@ -267,6 +270,45 @@ class CalloutList {
     } else {
       add_read_steps(*read);
     }
+  }
+
+  Callout row_of_read(const ReadView& read, const RequestView& request) const {
+    const Words name = "#" + digits(read.request) +
+                       (read.mode == member::ReadMode::Serializable ? " local read: "
+                        : read.by_lease                             ? " lease read: "
+                                                                    : " ReadIndex: ");
+    if (request.stale) return {Kind::Stale, name + request.value + " is stale", name + "stale", Tone::Harm};
+    const auto has_confirmed = [&](raft::NodeId id) {
+      return read.confirmed[static_cast<std::size_t>(id.value())];
+    };
+    const Words state = read.phase == ReadView::Phase::Answered
+                            ? Words(request.open ? "answered" : request.value.c_str())
+                        : read.phase == ReadView::Phase::Confirming
+                            ? "waits, " + in_words(share_of(status_.conf_state, has_confirmed)) + " confirm"
+                            : Words("waits");
+    return {Kind::OneRead, name + state};
+  }
+
+  // Reads of different kinds get one line each, because the verdict on one would seem to belong to the steps of
+  // another. Returns false if they are all alike.
+  bool add_list_of_reads() {
+    constexpr std::size_t kMaxListed = 3;
+    Passing<Callout> list;
+    const ReadView* last = nullptr;
+    bool differ = false;
+    for (const ReadView& read : member_.reads) {
+      const auto request = std::find_if(frame_.requests.begin(), frame_.requests.end(),
+                                        [&](const RequestView& one) { return one.id == read.request; });
+      if (read.is_of_load || request == frame_.requests.end()) continue;
+      list.push_back(row_of_read(read, *request));
+      differ =
+          differ || (last != nullptr && (last->mode != read.mode || list.back().kind != list.front().kind));
+      last = &read;
+    }
+    if (differ)
+      rows_.insert(rows_.end(), list.end() - static_cast<std::ptrdiff_t>(std::min(list.size(), kMaxListed)),
+                   list.end());
+    return differ;
   }
 
   // Returns false if there is none to tell of.

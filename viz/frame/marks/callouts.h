@@ -14,6 +14,7 @@ struct Callout {
     Harm,
     Lost,
     Stale,
+    OneRead,  // of several
     Differs,
     Tag,
     ChangedRule,
@@ -32,6 +33,7 @@ struct Callout {
     Vote,
     Fields,
     Values,
+    Progress,  // what the selected leader knows of this server
     Timer,
     Sync,
     Troubles,

@@ -72,7 +72,9 @@ void add_message_fields(const ReplayedStep& step, const raft::Message& m, Decisi
 
 void describe_loss(const sim::World& world, const sim::Event& lost, DecisionMark& mark) {
   mark.cause = Cause::Loss;
+  mark.server = lost.node;
   mark.peer = lost.peer;
+  mark.change.reset();
   mark.title = base::text(paper_name(lost.apparent_type()), " from ", world.name(lost.node), " to ",
                           world.name(lost.peer));
   const bool has_healed =
@@ -182,6 +184,16 @@ constexpr std::array<OwnCause, 12> kOwnCauses{{
     {raft::Rule::Apply, Cause::Other, "'s state machine catches up"},
 }};
 
+// A move that stands in for time is shown like the step that time would have brought.
+const sim::Event& first_cause(const ReplayedStep& step) {
+  const std::vector<sim::Event>& events = step.after.events();
+  const sim::Event& first = events.front();
+  const bool is_shown_by_effect = first.kind == sim::Event::Kind::Acted && events.size() > 1 &&
+                                  sim::stands_in_for_time(*first.command) &&
+                                  first.command->kind != sim::Command::Kind::Retry;
+  return events[is_shown_by_effect ? 1 : 0];
+}
+
 // Returns false if the core has decided nothing.
 bool describe_own_cause(const ReplayedStep& step, DecisionMark& mark) {
   if (step.decisions.empty()) return false;
@@ -191,8 +203,10 @@ bool describe_own_cause(const ReplayedStep& step, DecisionMark& mark) {
     return true;
   }
   // A sync may let reads and writes go on that came earlier.
-  const bool has_synced =
-      step.before.sync_ends_us(mark.server) == mark.time_us && step.find(raft::Rule::Persist) != nullptr;
+  const sim::Command* action = step.after.events().front().command.get();
+  const bool is_sync_due = step.before.sync_ends_us(mark.server) == mark.time_us ||
+                           (action != nullptr && action->kind == sim::Command::Kind::FinishSync);
+  const bool has_synced = is_sync_due && step.find(raft::Rule::Persist) != nullptr;
   for (const OwnCause& row : kOwnCauses) {
     const raft::Decision* decision = step.find(row.rule);
     if (decision == nullptr || (has_synced && row.cause == Cause::Request)) continue;
@@ -210,9 +224,14 @@ bool describe_own_cause(const ReplayedStep& step, DecisionMark& mark) {
 void add_cause(const ReplayedStep& step, DecisionMark& mark) {
   using Kind = sim::Event::Kind;
   const sim::World& world = step.after;
-  const sim::Event& first = world.events().front();
+  const sim::Event& first = first_cause(step);
+  const sim::Command* action = world.events().front().command.get();
   mark.request = taken_request(step);
-  if (first.kind == Kind::Acted || first.kind == Kind::ActRefused) {
+  if (action != nullptr && sim::is_about_client(*action) && first.kind != Kind::ActRefused)
+    mark.request = std::max(action->request, action->reply);
+  const bool is_decided =
+      first.kind == Kind::Acted && sim::stands_in_for_time(*action) && !step.decisions.empty();
+  if ((first.kind == Kind::Acted && !is_decided) || first.kind == Kind::ActRefused) {
     describe_as_told(step, mark);
     if (first.kind == Kind::Acted && first.command->kind == sim::Command::Kind::Restart &&
         mark.server != raft::kNone)
@@ -221,6 +240,11 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
     if (first.kind == Kind::Acted && first.command->kind == sim::Command::Kind::Drop)
       describe_drop(step, *first.command, mark);
     if (step.find(Kind::RequestSent) != nullptr && step.decisions.empty()) mark.cause = Cause::Client;
+    if (first.kind == Kind::Acted && mark.request != 0 && sim::is_about_client(*action))
+      mark.cause =
+          action->kind == sim::Command::Kind::Deliver && world.process(mark.server) == Process::Running
+              ? Cause::Request
+              : Cause::Client;
   } else if (step.message != nullptr) {
     mark.cause = Cause::Message;
     mark.peer = step.message->from;
@@ -238,6 +262,7 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
     describe_client(step, first, mark);
   } else if (first.kind == Kind::Lost) {
     describe_loss(world, first, mark);
+    if (action != nullptr) describe_drop(step, *action, mark);
   } else if (first.kind == Kind::SnapshotPart) {
     mark.cause = Cause::Message;
     mark.peer = first.peer;

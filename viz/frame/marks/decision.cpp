@@ -99,7 +99,9 @@ std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::Last
   add_cause(step, mark);
   add_verdict(step, mark);
   add_evidence(step, mark);
-  if (mark.mistake.empty()) add_story_line(step, mark);
+  // The story tells of a skipped duplicate only when the client has its reply.
+  const bool skips_duplicate = mark.gist.rule == raft::Rule::Apply && !mark.gist.tag.empty();
+  if (mark.mistake.empty() && !skips_duplicate) add_story_line(step, mark);
   return std::make_shared<DecisionMark>(std::move(mark));
 }
 

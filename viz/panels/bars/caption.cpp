@@ -7,7 +7,7 @@ namespace raftarium::viz {
 
 void draw_stage_caption(const DockRoom& room) {
   const auto& [frame, chrome, selection, commands, ui, area] = room;
-  const bool runs = chrome.playing || ui.frozen();
+  const bool runs = ui.live() || ui.frozen();
   const DecisionMark* decision = runs ? nullptr : shown_decision(frame, selection, ui);
   Caption caption =
       selection.guide.asked ? Caption{Words(frame.scenario_title)} : caption_for(frame, decision, runs);

@@ -1,8 +1,11 @@
-// The row under the caption in free play: faults to try, and mechanisms to see.
+// The row under the caption: faults to try, and then the moves for the messages that wait, or else mechanisms to see.
 
 #include "viz/actions/suggestions.h"
 
+#include <array>
+
 #include "viz/actions/controls.h"
+#include "viz/actions/offers.h"
 #include "viz/panels/panels.h"
 
 namespace raftarium::viz {
@@ -16,18 +19,11 @@ void draw_row_title(Ui& ui, Rect& row, const char* title) {
   draw_text(ui.list(), pen, {at.x, at.center().y}, title);
 }
 
-}  // namespace
-
-void draw_suggestions(const DockRoom& room) {
+// `spare`: the room that they must leave.
+void draw_suggested_faults(const DockRoom& room, Rect& row, float spare) {
   const auto& [frame, chrome, selection, commands, ui, area] = room;
-  fill(ui.list(), area, ink(ui.theme().panel));
-  ui.region("panel.suggestions", area);
-  const float height = ui.narrow() ? kTouchTarget : 32;
-  const bool has_titles = area.w >= 560;
-  Rect row = area.inset(has_titles ? 22 : 8, 0).cut_top(height).moved({0, ui.narrow() ? 4.0F : 2.0F});
-  if (has_titles) draw_row_title(ui, row, "Try");
   const Suggestions all = suggestions_for(frame);
-  const float max_width = (row.w - kTouchTarget - 3 * kSuggestionGap) / 2;
+  const float max_width = (row.w - spare) / 2 - kSuggestionGap;
   for (std::size_t i = 0; i < all.faults.size(); ++i) {
     const SuggestedFault& one = all.faults.at(i);
     const bool is_next = chrome.playing && static_cast<std::size_t>(all.next) == i;
@@ -39,10 +35,65 @@ void draw_suggestions(const DockRoom& room) {
                    one.obstacle != nullptr})) {
       selection.stage.offers_for = {};  // the bar at a server would cover what follows
       commands.act(one.command(frame));
-      if (!chrome.playing) commands.steer(cmd::TogglePlay{});
     }
     row.cut_left(kSuggestionGap);
   }
+}
+
+struct MoveButton {
+  const char* control;
+  const char* brief;
+};
+constexpr std::array<MoveButton, 3> kMoveButtons{
+    {{"deliver_next", "Next"}, {"deliver_all", "Deliver all"}, {"drop_all", "Drop all"}}};
+
+float width_of_move_buttons(const Ui& ui) {
+  float width = 0;
+  for (const MoveButton& one : kMoveButtons)
+    width += ui.button_width(control_named(one.control).words()) + kSuggestionGap;
+  return width;
+}
+
+// The buttons keep their places while the count changes.
+void draw_move_buttons(const DockRoom& room, Rect row) {
+  const auto& [frame, chrome, selection, commands, ui, area] = room;
+  const Waiting& waiting = frame.waiting;
+  const float spare = row.w - width_of_move_buttons(ui);
+  const Pen pen = ui.semibold(type::kBody, ui.theme().text);
+  if (const float width = text_width(pen, "000 messages wait") + 12; width <= spare) {
+    const Rect at = row.cut_left(width);
+    const Words count = waiting.messages > 1    ? digits(waiting.messages) + " messages wait"
+                        : waiting.messages == 1 ? "1 message waits"
+                        : waiting.next          ? "A disk syncs"
+                                                : "The client waits";
+    draw_text(ui.list(), pen, {at.right() - 12, at.center().y}, count, Align::Right);
+    ui.region("waiting_count", at);
+  }
+  if (!waiting.next) {
+    const Offer retry = retry_offer(waiting.retries.back());
+    if (ui.button(row.cut_left(ui.button_width(retry.label)), {retry.name, retry.label, retry.tooltip, ""}))
+      commands.act(retry.command);
+    return;
+  }
+  for (const MoveButton& one : kMoveButtons) {
+    const Control& control = control_named(one.control);
+    const bool is_first = &one == kMoveButtons.data();
+    const char* label = spare < 0 ? one.brief : control.words();
+    const Rect at = row.cut_left(std::min(row.w, ui.button_width(label)));
+    if (chrome.delivers_all && &one == &kMoveButtons[1]) label = "Stop";
+    if (ui.button(at, {control.name, label, control.tooltip, control.key, Icon::None,
+                       is_first ? Button::Style::Primary : Button::Style::Plain,
+                       &one != &kMoveButtons.back() || waiting.messages > 0})) {
+      selection.stage.offers_for = {};
+      perform(control, frame, selection, commands);
+    }
+    if (is_first) ui.call(control.words());
+    row.cut_left(kSuggestionGap);
+  }
+}
+
+void draw_mechanisms(const DockRoom& room, Rect row) {
+  const auto& [frame, chrome, selection, commands, ui, area] = room;
   const Mechanism* next = chrome.playing && !chrome.card ? next_mechanism(frame, chrome.scenario) : nullptr;
   float needed = 60;
   for (const Mechanism& one : kMechanisms) needed += ui.button_width(one.label) + kSuggestionGap;
@@ -65,6 +116,45 @@ void draw_suggestions(const DockRoom& room) {
       perform(control_named(one.control), frame, selection, commands);
     ui.call(one.command);
     row.cut_left(kSuggestionGap);
+  }
+}
+
+}  // namespace
+
+void draw_suggestions(const DockRoom& room) {
+  const auto& [frame, chrome, selection, commands, ui, area] = room;
+  fill(ui.list(), area, ink(ui.theme().panel));
+  ui.region("panel.suggestions", area);
+  const float height = ui.narrow() ? kTouchTarget : 32;
+  const bool is_wide = area.w >= 560;
+  Rect row = area.inset(is_wide ? 22 : 8, 0).cut_top(height).moved({0, ui.narrow() ? 4.0F : 2.0F});
+  const Guidance& guide = selection.guide;
+  // A lesson's card has a button of its own.
+  if (guide.is_taken_over && !guide.is_lesson()) {
+    constexpr const char* kBack = "Back to the step";
+    const char* label = is_wide ? kBack : "Back";
+    if (ui.button(row.cut_right(ui.button_width(label)),
+                  {"back_to_step", label, "Returns to the answer, as it was before you took over.", ""}))
+      commands.steer(cmd::CardButton::Back);
+    ui.call(kBack);
+    row.cut_right(kSuggestionGap);
+  }
+  const Waiting& waiting = frame.waiting;
+  const bool has_moves = !chrome.playing && waiting.is_shown && (waiting.next || !waiting.retries.empty());
+  const bool has_deliveries = has_moves && waiting.next;
+  const float spare = has_deliveries        ? width_of_move_buttons(ui)
+                      : has_moves           ? ui.button_width("Retry")
+                      : guide.is_taken_over ? 0
+                                            : kTouchTarget + kSuggestionGap;
+  constexpr float kFaultsWidth = 350;
+  if (!has_deliveries || row.w >= spare + kFaultsWidth) {
+    if (is_wide) draw_row_title(ui, row, "Try");
+    draw_suggested_faults(room, row, spare);
+  }
+  if (has_moves) {
+    draw_move_buttons(room, row);
+  } else if (!guide.is_taken_over) {
+    draw_mechanisms(room, row);
   }
 }
 

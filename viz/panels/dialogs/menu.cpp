@@ -97,6 +97,7 @@ void add_acts(const Frame& frame, const MemberView& member, std::vector<MenuRow>
     rows.push_back(row_of(control, control.words(), command_for(frame, act, member.id)));
     rows.back().danger = act == Act::Crash;
   }
+  if (frame.waiting.is_shown) add(timer_offers(frame, member), rows);
   add_disk(member, DiskPart::Everyday, rows);
   if (member.process != Process::Crashed)
     rows.push_back({"ask", "Send request", text::kAsk, "", {}, MenuPage::Ask});
@@ -128,6 +129,12 @@ void add_network(const Frame& frame, std::vector<MenuRow>& rows) {
   rows.push_back({"ask", "Send request", text::kAsk, "", {}, MenuPage::Ask});
   const Control& heal = control_of(Act::HealAll);
   rows.push_back(row_of(heal, heal.label, command_for(frame, Act::HealAll, raft::kNone)));
+  for (const char* name : {"deliver_next", "deliver_all", "drop_all"}) {
+    if (!frame.waiting.is_shown || frame.waiting.messages == 0) break;
+    const Control& move = control_named(name);
+    rows.push_back({name, move.words(), move.tooltip, move.key, {}, {}});
+    rows.back().steering = std::get<Steering>(move.does);
+  }
   add(network_offers(frame), rows);
   rows.push_back({"every_link", "All links", text::kEveryLink, "", {}, MenuPage::EveryLink});
   rows.push_back({"every_disk", "All disks", text::kEveryDisk, "", {}, MenuPage::EveryDisk});
@@ -245,7 +252,7 @@ Menu menu_of(const Frame& frame, const Selection& selection, MenuPage page, raft
       for (const MessageView& message : frame.messages) {
         if (message.id != selection.menu.message) continue;
         menu.title = paper_name(message.message.type);
-        add(message_offers(message), menu.rows);
+        add(message_offers(frame, message), menu.rows);
       }
       break;
   }

@@ -102,7 +102,7 @@ void draw_message_sheet(const MessageView& view, const Asked& asked, Ui& ui, She
               sheet);
   sheet.pair("Sent", text::seconds(view.sent_us) + " s");
   sheet.pair(view.doomed ? "Lost at" : "Arrives", text::seconds(view.deliver_us) + " s");
-  sheet.offers(message_offers(view), asked);
+  sheet.offers(message_offers(asked.frame, view), asked);
 }
 
 void draw_traced_sheet(const Frame& frame, const lab::TracedMessage& m, Ui& ui, Sheet& sheet) {

@@ -72,7 +72,13 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const Passing<BranchChip> branches =
       branch_chips(frame, selection, commands, ui, scale, {chips_x, axis.y, end_x - 8 - chips_x, axis.h});
   const Item it = ui.item("timeline", area.inset(margin - 12, 2), false);
-  const bool is_taken = draw_actions(frame, scale, horizon, it, commands, ui, band);
+  const MoveStrip moves = move_strip(frame, scale.x(frame.time_us), ui, band);
+  const bool is_on_moves =
+      moves.box.contains(vec(it.gripped ? ImGui::GetIO().MouseClickedPos[0] : ImGui::GetIO().MousePos));
+  const bool is_taken =
+      draw_actions(frame, scale, horizon, is_on_moves ? Item() : it, commands, ui, band, moves.box) ||
+      is_on_moves;
+  draw_move_strip(frame, moves, is_on_moves ? it : Item(), commands, ui);
   const float pointer = ImGui::GetIO().MousePos.x;
   if (!is_taken && (it.dragged || it.clicked))
     commands.steer(seek_to(frame, scale, horizon, pointer,

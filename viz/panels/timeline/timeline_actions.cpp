@@ -96,6 +96,9 @@ struct PlacedTicks {
       const lab::ActionMark& mark = (*frame.actions)[i];
       if (!mark.time_us || *mark.time_us > source.scale.end_us) continue;
       if (horizon.hides_future() && *mark.time_us > horizon.time_us) continue;
+      if (sim::stands_in_for_time(mark.action.command) && !all.empty() &&
+          all.back().time_us == mark.time_us)
+        continue;
       TimeTick& tick = all.emplace_back(tick_of(
           mark.action.command, {i, true, {}, *mark.time_us, kept(action_label(mark, frame.names))}));
       if (mark.state != lab::ActionMark::State::Failed) continue;
@@ -265,7 +268,7 @@ void drag_action(const TimeTick& held, const TimeScale& scale, const Item& grip,
 }  // namespace
 
 bool draw_actions(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, const Item& grip,
-                  CommandSink& commands, Ui& ui, const Rect& band) {
+                  CommandSink& commands, Ui& ui, const Rect& band, const Rect& covered) {
   PlacedTicks& placed = ui.kept<PlacedTicks>();
   const bool begins = !std::exchange(placed.is_gripped, grip.gripped) && grip.gripped;
   if (!grip.gripped || !frame.editable) placed.held.reset();
@@ -283,8 +286,11 @@ bool draw_actions(const Frame& frame, const TimeScale& scale, const TimeHorizon&
   for (std::size_t i = 0; placed.held && i < placed.all.size(); ++i) {
     if (placed.all[i].is_action && placed.held == placed.all[i].index) held = &placed.all[i];
   }
-  for (const std::size_t i : placed.drawn)
-    draw_tick(placed.all[i], &placed.all[i] == pointed || &placed.all[i] == held, ui, band);
+  for (const std::size_t i : placed.drawn) {
+    const TimeTick& one = placed.all[i];
+    if (covered.empty() || one.to < covered.x || one.from > covered.right())
+      draw_tick(one, &one == pointed || &one == held, ui, band);
+  }
   if (pointed != nullptr && !ui.popup_is_open() && io.MouseSource != ImGuiMouseSource_TouchScreen) {
     ui.tooltip_now(!pointed->is_action ? Words(frame.marks[pointed->index].text)
                    : frame.editable    ? Words(pointed->label) + ". Click to edit, or drag to another time."

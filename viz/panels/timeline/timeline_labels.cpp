@@ -55,9 +55,10 @@ Words action_label(const lab::ActionMark& mark, const sim::Names& names) {
 
 bool is_fault(const sim::Command& command) {
   using Does = sim::Command::Kind;
-  static constexpr std::array kFaults{
-      Does::Crash, Does::Pause,     Does::Isolate, Does::Cut,  Does::Partition, Does::Nemesis, Does::Drop,
-      Does::Delay, Does::Duplicate, Does::Jump,    Does::Wipe, Does::FailDisk,  Does::Damage};
+  static constexpr std::array kFaults{Does::Crash,     Does::Pause,   Does::Isolate, Does::Cut,
+                                      Does::Partition, Does::Nemesis, Does::Drop,    Does::Delay,
+                                      Does::Duplicate, Does::Jump,    Does::Wipe,    Does::FailDisk,
+                                      Does::Damage,    Does::DropAll};
   return std::find(kFaults.begin(), kFaults.end(), command.kind) != kFaults.end() ||
          (command.kind == Does::Drift && command.drift_ppm != 0) || command.judged == sim::Judged::Wrong;
 }

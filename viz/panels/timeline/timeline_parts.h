@@ -54,7 +54,18 @@ bool is_fault(const sim::Command& command);
 // Draws actions, faults and violations into `band`. `grip` is the timeline's item. Returns true while a press belongs
 // to one of them, and not to the playhead.
 bool draw_actions(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, const Item& grip,
-                  CommandSink& commands, Ui& ui, const Rect& band);
+                  CommandSink& commands, Ui& ui, const Rect& band, const Rect& covered = {});
+
+// The moves of the present instant. Empty unless there are several.
+struct MoveStrip {
+  Passing<const lab::ActionMark*> moves;
+  Rect box;  // in the band of the actions, which it covers
+  float words_width = 0;
+};
+MoveStrip move_strip(const Frame& frame, float playhead_x, const Ui& ui, const Rect& band);
+// `grip`: the timeline's item, if the pointer is on the strip.
+void draw_move_strip(const Frame& frame, const MoveStrip& strip, const Item& grip, CommandSink& commands,
+                     Ui& ui);
 
 // The name of another branch, as near to its fork as the other names allow.
 struct BranchChip {

@@ -18,6 +18,7 @@ export class Player {
   onmove = () => {};
   #section;
   #stage;
+  #ownCaption = '';
   /** @type {Stop} */
   #stop;
   /** @type {Phase} */
@@ -40,7 +41,7 @@ export class Player {
     this.#section = figure.closest('section');
     this.#laboratory = this.#section.querySelector('.laboratory');
     this.#query = this.#laboratory.search;
-    this.#stage = new Stage(figure, (phase) => this.#hear(phase));
+    this.#stage = new Stage(figure, (phase, caption) => this.#hear(phase, caption));
     this.run = JSON.parse(figure.querySelector('script').textContent);
     const { control, has_slider: hasSlider, has_choice: hasChoice, start, variants } = this.run;
     Object.assign(this.#control, hasSlider ? { type: 'range', max: variants.length - 1 } : { type: 'checkbox' });
@@ -121,10 +122,15 @@ export class Player {
     this.onmove();
   }
 
-  /** @param {Phase | 'unloaded'} phase */
-  #hear(phase) {
+  /**
+   * @param {Phase | 'unloaded'} phase
+   * @param {string} caption of the figure, which takes the place of the steps' sentences once the reader has acted
+   */
+  #hear(phase, caption = '') {
+    this.#ownCaption = caption;
     if (phase === 'unloaded') this.#go(this.#stop);
     else if (phase !== this.#phase) this.#enter(phase);
+    else if (phase === 'detour') this.#show();
   }
 
   #show() {
@@ -134,8 +140,7 @@ export class Player {
     const isDetour = this.#phase === 'detour';
     const isStopped = this.#phase === 'stopped';
     const isOpening = this.#step === opening;
-    setText(this.#sentence, isDetour ? 'This run is now yours. The steps no longer describe it.' :
-      says || 'Your protocol so far is ready to run.');
+    setText(this.#sentence, isDetour ? this.#ownCaption : says || 'Your protocol so far is ready to run.');
     setText(this.#cue, isStopped ? next.cue : '');
     const isHarm = harms && isStopped && step === steps.length - 1;
     this.#caption.className = `sentence ${this.#phase}${isHarm ? ' harm' : ''}${isOpening ? ' opening' : ''}`;

@@ -26,7 +26,7 @@ export class Stage {
 
   /**
    * @param {HTMLElement} figure
-   * @param {(phase: Phase | 'unloaded') => void} report
+   * @param {(phase: Phase | 'unloaded', caption?: string) => void} report
    */
   constructor(figure, report) {
     this.#section = figure.closest('section');
@@ -78,13 +78,13 @@ export class Stage {
   }
 
   // The pictures return if the figure cannot start, for example without WebGL 2.
-  /** @param {{ raftarium?: string, id?: number, playing?: boolean, touched?: boolean }} event */
-  #hear({ raftarium: name, id, playing, touched }) {
+  /** @param {{ raftarium?: string, id?: number, playing?: boolean, touched?: boolean, what?: string }} event */
+  #hear({ raftarium: name, id, playing, touched, what }) {
     if (name === 'listening') this.show(this.#scene);
     if (id !== undefined) this.#section.classList.toggle('live', name === 'done');
     if (name === 'done') this.#confirmed = id;
     if (this.#confirmed !== this.#request || playing === undefined) return;
     this.#frame.className = 'ready';
-    this.#report(touched ? 'detour' : playing ? 'running' : 'stopped');
+    this.#report(touched ? 'detour' : playing ? 'running' : 'stopped', what);
   }
 }

@@ -52,8 +52,9 @@ Told about_delivery(const sim::World& world, const sim::Flight& flight, const st
 }
 
 const sim::Event* event_of(const sim::World& world, sim::Event::Kind kind, std::uint64_t message) {
-  const auto found = std::ranges::find_if(
-      world.events(), [&](const sim::Event& e) { return e.kind == kind && e.message_id == message; });
+  const auto found = std::find_if(world.events().begin(), world.events().end(), [&](const sim::Event& e) {
+    return e.kind == kind && e.message_id == message;
+  });
   return found == world.events().end() ? nullptr : &*found;
 }
 

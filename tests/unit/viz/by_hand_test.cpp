@@ -1,0 +1,441 @@
+// Questions of students, answered on a paused cluster with the pointer, and shared as replays.
+
+#include <array>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "asker.h"
+#include "base/text.h"
+#include "free_player.h"
+#include "support/test.h"
+#include "viz/video/capture_renderer.h"
+
+namespace raftarium::viz {
+namespace {
+
+using raft::NodeId;
+
+constexpr std::array kBothDialects{"paper", "etcd"};
+
+// Has paused a healthy cluster. `ids[0]` leads.
+class Lecturer : public FreePlayer {
+ public:
+  explicit Lecturer(const std::string& dialect, Vec2 size = {1280, 800}, int members = 5)
+      : FreePlayer(size, host_for(link_of_lecturer())) {
+    app().steer(cmd::ChangeSettings{base::text("dialect=", dialect, "\nmembers=", members)});
+    draw(3);
+    app().seek(2'000'000);
+    app().set_playing(false);
+    app().workbench().notices().dismiss();
+    finish_gliding();
+    for (std::size_t i = 0; i < frame().members.size(); ++i)
+      ids.emplace_back((leader().value() - 1 + i) % frame().members.size() + 1);
+    paused_us_ = frame().time_us;
+  }
+
+  const sim::World& world() { return app().workbench().timeline().world(); }
+  const MemberView& member(std::size_t who) const { return *find_member(frame(), ids.at(who)); }
+  // The committed entries of its log are in capitals: "X=1 x=2".
+  std::string log_of(std::size_t who) const {
+    std::string log;
+    for (const EntryView& entry : member(who).entries) {
+      if (entry.kind != EntryView::Kind::NoOp)
+        log += (log.empty() ? "" : " ") + (entry.committed ? "X" + entry.text.substr(1) : entry.text);
+    }
+    return log;
+  }
+
+  // Each of these is one move.
+  void at_server(std::size_t who, const std::string& offer) {
+    choose(base::text("member.", ids.at(who).value()), {"offer." + offer});
+  }
+  void in_menu(std::size_t who, const std::string& page, const std::string& row) {
+    choose(base::text("member.", ids.at(who).value()), {"offer.more", "menu." + page, "menu." + row});
+  }
+  void deliver(std::size_t from, std::size_t to) { choose(stack(from, to), {"offer.message.deliver"}); }
+  void delay(std::size_t from, std::size_t to) {
+    choose(stack(from, to), {"offer.more", "menu.message.delay"});
+  }
+  void at_client_message(const std::string& which, std::size_t who, const std::string& offer) {
+    choose(base::text("waiting.", which, '.', ids.at(who).value()), {"offer.message." + offer});
+  }
+  void cut(std::size_t from, std::size_t to) {
+    click(base::text("link.", ids.at(from).value(), '.', ids.at(to).value()), ImGuiMouseButton_Right);
+    choose("menu.link.cut", {});
+  }
+  void push(const std::string& button) {
+    choose(button, {});
+    for (int pictures = 0; app().workbench().chrome().delivers_all; ++pictures) {
+      REQUIRE(pictures < 400);
+      draw(1, kLongPictureS);
+      read_caption();
+    }
+    finish_gliding();
+  }
+
+  std::string stack(std::size_t from, std::size_t to) const {
+    return base::text("waiting.", ids.at(from).value(), '.', ids.at(to).value());
+  }
+  // "{1}" stands for the name of ids[1].
+  void expect_said(std::string words) const {
+    for (std::size_t i = 0; i < ids.size(); ++i) {
+      for (std::size_t at = 0; (at = words.find(base::text('{', i, '}'))) != std::string::npos;)
+        words.replace(at, 3, base::text('S', ids[i].value()));
+    }
+    EXPECT_MESSAGE(said_.find(words) != std::string::npos, "no caption says \"", words, "\":\n", said_);
+  }
+
+  // Somebody else watches the shared link to its end, and has seen every move on the way.
+  void finish(int max_moves) {
+    if (std::getenv("RAFTARIUM_TRACE") != nullptr) std::printf("%s\n", said_.c_str());
+    EXPECT(moves_ <= max_moves);
+    EXPECT(frame().time_us == paused_us_);
+    EXPECT(frame().violations == 0);
+    EXPECT(said_.find("immediately") == std::string::npos);
+    app().steer(cmd::Share{});
+    draw(2);
+    const std::size_t actions = app().workbench().timeline().journal().size();
+    const std::uint64_t digest = frame().digest;
+    {
+      Screen viewer({1280, 800}, {}, Controls::AsStored);
+      REQUIRE(viewer.app().open_link(link_of_lecturer()).ok());
+      std::set<std::uint64_t> seen;
+      for (int pictures = 0; viewer.draw(1, kLongPictureS), viewer.view("playing") == "true"; ++pictures) {
+        REQUIRE(pictures < 2000);
+        if (viewer.frame().waiting.is_shown) seen.insert(viewer.frame().event);
+      }
+      seen.insert(viewer.frame().event);
+      EXPECT(viewer.frame().digest == digest);
+      EXPECT(seen.size() == actions);
+    }
+    take_over();
+  }
+
+  std::vector<NodeId> ids;
+
+ private:
+  static std::string& link_of_lecturer() {
+    static std::string link;
+    return link;
+  }
+  static Host host_for(std::string& link) {
+    Host host;
+    host.share = [&link](const std::string& shared) { link = shared; };
+    return host;
+  }
+  void choose(const std::string& thing, const std::vector<std::string>& buttons) {
+    click(thing);
+    for (const std::string& button : buttons) click(button);
+    finish_gliding();
+    ++moves_;
+    REQUIRE(view("playing") == "false");
+    REQUIRE(view("notice") == "");
+    read_caption();
+  }
+  void read_caption() {
+    const Caption caption = caption_for(frame(), decision_to_mark(frame()), false);
+    const std::string line = kept(caption.what + " " + caption.why) + "\n";
+    if (!said_.ends_with(line)) said_ += line;
+  }
+
+  std::int64_t paused_us_ = 0;
+  int moves_ = 0;
+  std::string said_;
+};
+
+// Five moves.
+void crash_with_one_copy(Lecturer& lecturer) {
+  lecturer.at_server(0, "propose");
+  lecturer.at_client_message("request", 0, "deliver");
+  EXPECT(lecturer.frame().waiting.messages == lecturer.ids.size() - 1);
+  lecturer.deliver(0, 1);
+  lecturer.push("drop_all");
+  lecturer.at_server(0, "crash");
+  REQUIRE(lecturer.log_of(1) == "x=1");
+  REQUIRE(lecturer.log_of(2).empty());
+}
+
+void elect(Lecturer& lecturer, std::size_t who, int timeouts = 1) {
+  for (int i = 0; i < timeouts; ++i) lecturer.at_server(who, "timeout");
+  lecturer.push("deliver_all");
+}
+
+void write_at(Lecturer& lecturer, std::size_t who) {
+  lecturer.at_server(who, "propose");
+  lecturer.push("deliver_all");
+}
+
+// Up to part (c) of the figure, where an entry of an old term is on a majority.
+void begin_figure_8(Lecturer& lecturer) {
+  crash_with_one_copy(lecturer);
+  elect(lecturer, 4);
+  lecturer.at_server(4, "propose");
+  lecturer.at_client_message("request", 4, "deliver");
+  lecturer.push("drop_all");
+  lecturer.at_server(4, "crash");
+  lecturer.at_server(0, "restart");
+  elect(lecturer, 0, 2);
+  REQUIRE(lecturer.leader() == lecturer.ids[0]);
+  for (const std::size_t who : {0U, 1U, 2U, 3U}) REQUIRE(lecturer.log_of(who) == "x=1");
+  lecturer.expect_said("The entry has enough copies, but is of term");
+}
+
+TEST_SUITE("by hand") {
+  TEST_CASE("the leader crashes when one follower has the entry, and that follower wins") {
+    for (const char* dialect : kBothDialects) {
+      for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 664}}) {
+        CAPTURE(dialect);
+        CAPTURE(size.x);
+        Lecturer lecturer(dialect, size);
+        crash_with_one_copy(lecturer);
+        elect(lecturer, 1);
+        write_at(lecturer, 1);
+        EXPECT(lecturer.log_of(1) == "X=1 X=2");
+        lecturer.expect_said("{1} appends");
+        lecturer.expect_said("{2} votes for {1}");
+        lecturer.finish(10);
+      }
+    }
+  }
+
+  TEST_CASE("another server wins, and the entry is overwritten") {
+    for (const char* dialect : kBothDialects) {
+      CAPTURE(dialect);
+      Lecturer lecturer(dialect);
+      crash_with_one_copy(lecturer);
+      elect(lecturer, 2);
+      write_at(lecturer, 2);
+      EXPECT(lecturer.log_of(2) == "X=2");
+      EXPECT(lecturer.member(1).entries.back().text == "x=2");
+      EXPECT(lecturer.log_of(1).size() == 3);
+      lecturer.expect_said("{1} refuses");
+      lecturer.expect_said("{1}'s log is overwritten");
+      lecturer.finish(10);
+    }
+  }
+
+  TEST_CASE("two candidates split the vote") {
+    for (const char* dialect : kBothDialects) {
+      CAPTURE(dialect);
+      Lecturer lecturer(dialect);
+      lecturer.at_server(0, "crash");
+      lecturer.cut(1, 4);
+      lecturer.cut(2, 3);
+      lecturer.at_server(1, "timeout");
+      elect(lecturer, 2);
+      for (const std::size_t who : {1U, 2U}) {
+        EXPECT(lecturer.member(who).status.soft_state.role == raft::Role::Candidate);
+        EXPECT(lecturer.member(who).status.votes_granted.size() == 2);
+      }
+      lecturer.expect_said("It has voted for itself.");
+      lecturer.finish(10);
+    }
+  }
+
+  TEST_CASE("an AppendEntries of an old leader arrives after the next election") {
+    for (const char* dialect : kBothDialects) {
+      CAPTURE(dialect);
+      Lecturer lecturer(dialect);
+      lecturer.at_server(0, "propose");
+      lecturer.at_client_message("request", 0, "deliver");
+      lecturer.delay(0, 1);
+      lecturer.push("deliver_all");
+      lecturer.at_server(0, "crash");
+      elect(lecturer, 2);
+      EXPECT(lecturer.sentence_in(lecturer.stack(0, 1)).starts_with("x=1"));
+      lecturer.deliver(0, 1);
+      EXPECT(lecturer.frame().decision->gist.rule == raft::Rule::AppendStaleTerm);
+      lecturer.expect_said("{1} rejects");
+      lecturer.finish(10);
+    }
+  }
+
+  TEST_CASE("the reply to the client is lost, and its retry is applied once") {
+    for (const char* dialect : kBothDialects) {
+      CAPTURE(dialect);
+      Lecturer lecturer(dialect);
+      lecturer.at_server(0, "propose");
+      lecturer.push("deliver_next");
+      for (const std::size_t who : {1U, 2U}) {
+        lecturer.deliver(0, who);
+        lecturer.deliver(who, 0);
+      }
+      lecturer.at_client_message("reply", 0, "drop");
+      lecturer.at_server(0, "retry");
+      lecturer.push("deliver_all");
+      EXPECT(lecturer.frame().requests.at(0).status == sim::RequestState::Committed);
+      EXPECT(lecturer.log_of(0) == "X=1 X=1");
+      EXPECT(lecturer.member(0).store.at(0).version == 1);
+      lecturer.expect_said("{0}'s reply to write x=1 is lost. The write has taken effect");
+      lecturer.expect_said("{0} skips entry");
+      lecturer.finish(10);
+    }
+  }
+
+  TEST_CASE(
+      "the old leader gets two reads after another has committed a write, and each has its own label") {
+    for (const char* dialect : kBothDialects) {
+      CAPTURE(dialect);
+      Lecturer lecturer(dialect);
+      lecturer.at_server(0, "isolate");
+      elect(lecturer, 1);
+      write_at(lecturer, 1);
+      lecturer.at_server(0, "read");
+      lecturer.push("deliver_all");
+      lecturer.in_menu(0, "ask", "client.read_local");
+      lecturer.push("deliver_all");
+      EXPECT(lecturer.frame().requests.at(1).open);
+      EXPECT(lecturer.frame().requests.at(2).stale);
+      const std::string id = base::text(lecturer.ids[0].value());
+      EXPECT(lecturer.sentence_in("stale." + id).starts_with("#3 local read"));
+      EXPECT(lecturer.sentence_in("one_read." + id).starts_with("#2 ReadIndex: waits"));
+      EXPECT_FALSE(lecturer.has("read_note." + id));
+      lecturer.expect_said("answers from its own state, which is stale");
+      lecturer.finish(10);
+    }
+  }
+
+  TEST_CASE("a follower loses power before its sync, or after it but before its reply arrives") {
+    for (const char* dialect : kBothDialects) {
+      for (const bool has_synced : {false, true}) {
+        CAPTURE(dialect);
+        Lecturer lecturer(dialect);
+        lecturer.in_menu(1, "disk", "disk.slow");
+        lecturer.at_server(0, "propose");
+        lecturer.push("deliver_next");
+        lecturer.deliver(0, 1);
+        EXPECT_FALSE(lecturer.has(lecturer.stack(1, 0)));
+        if (has_synced) lecturer.at_server(1, "finish_sync");
+        lecturer.at_server(1, "crash");
+        lecturer.at_server(1, "restart");
+        EXPECT(lecturer.log_of(1) == (has_synced ? "x=1" : ""));
+        EXPECT(lecturer.has(lecturer.stack(1, 0)) == has_synced);
+        lecturer.expect_said("{1} restarts");
+        lecturer.finish(10);
+      }
+    }
+  }
+
+  TEST_CASE("Figure 8: an entry of an old term is on a majority, and is overwritten") {
+    Lecturer lecturer("paper");
+    begin_figure_8(lecturer);
+    lecturer.at_server(0, "crash");
+    lecturer.at_server(4, "restart");
+    elect(lecturer, 4, 2);
+    for (const std::size_t who : {1U, 2U, 3U, 4U}) EXPECT(lecturer.log_of(who) == "x=2");
+    lecturer.finish(30);
+  }
+
+  TEST_CASE("Figure 8: an entry of the leader's own term commits it, and the rival cannot win") {
+    Lecturer lecturer("paper");
+    begin_figure_8(lecturer);
+    write_at(lecturer, 0);
+    EXPECT(lecturer.log_of(0) == "X=1 X=3");
+    lecturer.at_server(0, "crash");
+    lecturer.at_server(4, "restart");
+    elect(lecturer, 4, 2);
+    EXPECT(current_leader(lecturer.frame()) == nullptr);
+    lecturer.expect_said("{1} refuses");
+    lecturer.finish(30);
+  }
+
+  TEST_CASE(
+      "with 15 servers, every follower's entry has a label of its own, and one Undo takes back Deliver all") {
+    Lecturer lecturer("paper", {1280, 800}, 15);
+    lecturer.at_server(0, "propose");
+    lecturer.key(ImGuiKey_M, ImGuiMod_Shift);
+    lecturer.finish_gliding();
+    for (std::size_t who = 1; who < 15; ++who)
+      EXPECT(lecturer.sentence_in(lecturer.stack(0, who)) == "x=1 ");
+    const std::uint64_t digest = lecturer.frame().digest;
+    lecturer.push("deliver_all");
+    EXPECT(lecturer.frame().requests.at(0).status == sim::RequestState::Committed);
+    lecturer.key(ImGuiKey_U);
+    EXPECT(lecturer.frame().digest == digest);
+  }
+
+  TEST_CASE("a stack offers its messages in turn, and the logs show what their sender knows") {
+    Lecturer lecturer("etcd");
+    for (int write = 0; write < 2; ++write) {
+      lecturer.at_server(0, "propose");
+      lecturer.push("deliver_next");
+    }
+    const std::string follower = base::text(lecturer.ids[2].value());
+    for (const char* label : {"x=1", "x=2", "x=1"}) {
+      lecturer.click(lecturer.stack(0, 2));
+      lecturer.finish_gliding();
+      EXPECT(lecturer.sentence_in(lecturer.stack(0, 2)).starts_with(label));
+      EXPECT(lecturer.sentence_in("match." + follower) == "1 ");
+      EXPECT(lecturer.sentence_in("next." + follower) == "4 ");
+    }
+  }
+
+  TEST_CASE("the timeline steps through the moves of one instant, and a video has time for each") {
+    Lecturer lecturer("paper");
+    crash_with_one_copy(lecturer);
+    EXPECT(lecturer.sentence_in("timeline.moves") == "5 moves ");
+    lecturer.click("timeline.move.2");
+    EXPECT(lecturer.frame().waiting.messages == 4);
+    lecturer.key(ImGuiKey_RightArrow);
+    EXPECT(lecturer.sentence_in("timeline.moves") == "move 3 of 5 ");
+    lecturer.key(ImGuiKey_End);
+    const lab::Timeline& timeline = lecturer.app().workbench().timeline();
+    for (const bool is_script : {false, true}) {
+      for (const bool is_auto : {false, true}) {
+        CaptureRenderer renderer(is_script ? timeline.script() : timeline.recording(false));
+        CaptureOptions capture{
+            .from_us = timeline.now_us() - 1000, .to_us = timeline.now_us(), .is_auto = is_auto};
+        renderer.plan(capture);
+        std::map<std::uint64_t, int> pictures;
+        for (const CaptureOptions::Paced& one : *capture.pace) pictures[one.move] += 1;
+        pictures.erase(0);
+        EXPECT(pictures.size() == 5);
+        for (const auto& [move, count] : pictures) EXPECT(count >= capture.rate);
+        renderer.set_picture(capture, capture.pictures() - 1);
+        EXPECT(renderer.frame().digest == timeline.digest());
+      }
+    }
+  }
+
+  TEST_CASE("a screen reader delivers and drops messages, a client's too") {
+    Lecturer lecturer("paper");
+    lecturer.use("Write");
+    lecturer.use("Request to ");
+    lecturer.use("Drop");
+    EXPECT(lecturer.frame().waiting.messages == 0);
+    lecturer.use("Retry");
+    lecturer.use("Deliver all");
+    lecturer.draw(100, Screen::kLongPictureS);
+    EXPECT(lecturer.frame().requests.at(0).status == sim::RequestState::Committed);
+  }
+
+  TEST_CASE(
+      "the first action in an answer keeps the pause, ends the script, and one press returns to the step") {
+    for (const char* link :
+         {"?answer=life-of-a-write&step=2&present", "?answer=two-leaders&step=1", "?answer=wal&step=2"}) {
+      CAPTURE(link);
+      Asker reader(link);
+      const std::uint64_t digest = reader.frame().digest;
+      const std::size_t step = reader.card().step;
+      EXPECT_FALSE(reader.frame().waiting.is_shown);
+      reader.app().act(about(sim::Command::Kind::Crash, NodeId(2)));
+      reader.draw(3);
+      EXPECT(reader.view("playing") == "false");
+      EXPECT(reader.frame().waiting.is_shown);
+      EXPECT(reader.sentence_in("caption.what").starts_with("S2 crashes."));
+      const std::uint64_t event = reader.frame().event;
+      reader.app().seek(60'000'000);
+      reader.draw(30);
+      for (const lab::ActionMark& mark : *reader.frame().actions)
+        EXPECT((mark.event > 0 && mark.event <= event));
+      reader.push("back_to_step");
+      EXPECT(reader.card().step == step);
+      EXPECT(reader.frame().digest == digest);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace raftarium::viz

@@ -1,0 +1,105 @@
+#include "viz/frame/waiting.h"
+
+#include <algorithm>
+
+#include "base/encoding.h"
+#include "viz/frame/entry_words.h"
+#include "viz/frame/find.h"
+#include "viz/frame/message_words.h"
+
+namespace raftarium::viz {
+namespace {
+
+// A heartbeat or its reply is idle unless its receiver would learn something from it, or reject it.
+bool brings_news(const Frame& frame, const raft::Message& message) {
+  const MemberView* receiver = find_member(frame, message.to);
+  if (receiver == nullptr || receiver->process == Process::Crashed) return false;
+  const raft::Status& status = receiver->status;
+  if (message.term != status.hard_state.term) return true;
+  if (!raft::is_response(message.type)) return message.commit > status.hard_state.commit;
+  return std::any_of(status.progress.begin(), status.progress.end(), [&](const raft::ProgressView& peer) {
+    return peer.id == message.from && message.type == raft::MessageType::MsgAppResp &&
+           peer.match < message.index;
+  });
+}
+
+std::string label_of_client_message(const sim::World& world, const sim::Request& request, bool is_reply) {
+  constexpr std::size_t kLongest = 20;  // bytes
+  const std::string pair = request.key() + "=" + (request.is_read() ? request.value : request.written());
+  std::string label;
+  if (!is_reply) {
+    label = request.is_read()                         ? "read " + request.key()
+            : request.kind == sim::Request::Kind::Put ? "write " + pair
+                                                      : sim::describe(request);
+  } else if (!request.has_answer()) {
+    const bool redirects =
+        request.refusal == raft::Refusal::NotLeader && request.redirected_to != raft::kNone;
+    label = redirects ? "ask " + world.name(request.redirected_to) : "rejected";
+  } else if (request.is_read()) {
+    label = request.found ? pair : "no " + request.key();
+  } else {
+    label = !request.succeeded                           ? "failed"
+            : request.kind == sim::Request::Kind::Delete ? "deleted"
+                                                         : "saved " + pair;
+  }
+  label = kept_without_padding(base::one_line(label));
+  return label.size() <= kLongest ? label : std::string(base::beginning(label, kLongest)) + " …";
+}
+
+void add_clients(const sim::World& world, Frame& frame) {
+  Waiting& waiting = frame.waiting;
+  const std::vector<sim::ClientMessage> in_flight = world.client_messages();
+  for (const sim::ClientMessage& message : in_flight) {
+    const sim::Request& request = world.requests()[static_cast<std::size_t>(message.request - 1)];
+    waiting.clients.push_back(
+        {message, request.at, label_of_client_message(world, request, message.is_reply)});
+  }
+  waiting.messages = in_flight.size();
+  if (!in_flight.empty()) waiting.next = move_for(sim::Command::Kind::Deliver, in_flight.front());
+  for (const RequestView& request : frame.requests) {
+    const bool is_single =
+        request.open && world.requests()[static_cast<std::size_t>(request.id - 1)].load == 0;
+    if (is_single && world.check({.kind = sim::Command::Kind::Retry, .request = request.id}))
+      waiting.retries.push_back(request.id);
+  }
+}
+
+}  // namespace
+
+void add_waiting(const lab::Timeline& timeline, bool is_shown, Frame& frame) {
+  const sim::World& world = timeline.world();
+  Waiting& waiting = frame.waiting;
+  waiting.is_shown = is_shown;
+  waiting.is_by_hand =
+      std::any_of(frame.actions->begin(), frame.actions->end(), [&](const lab::ActionMark& mark) {
+        return mark.time_us == frame.time_us && mark.event != 0 && mark.event <= frame.event;
+      });
+  add_clients(world, frame);
+  for (MessageView& view : frame.messages) {
+    const sim::Flight& flight = world.flights().at(view.id);
+    view.is_held = world.is_held(flight);
+    view.is_delayed = flight.own_us > flight.planned_us;
+    // The user may have asked for these heartbeats.
+    view.waits = !is_routine(view) || (!view.doomed && brings_news(frame, view.message)) ||
+                 (waiting.is_by_hand && view.sent_us == frame.time_us);
+    if (!view.waits || view.is_held || view.is_delayed) continue;
+    ++waiting.messages;
+    if (!waiting.next) waiting.next = move_for(sim::Command::Kind::Deliver, view);
+  }
+  for (const MemberView& member : frame.members) {
+    const sim::Command finish{.kind = sim::Command::Kind::FinishSync, .node = member.id};
+    if (!waiting.next && member.sync_ends_us != 0 && world.check(finish)) waiting.next = finish;
+  }
+}
+
+sim::Command move_for(sim::Command::Kind kind, const MessageView& message) {
+  return {.kind = kind, .message = message.id, .at_once = kind == sim::Command::Kind::Deliver};
+}
+
+sim::Command move_for(sim::Command::Kind kind, const sim::ClientMessage& message) {
+  sim::Command command{.kind = kind};
+  (message.is_reply ? command.reply : command.request) = message.request;
+  return command;
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,270 @@
+// The messages that wait while the clock is paused. Each link has one label at a fixed place, however far its messages
+// have come, and a count if there are several.
+
+#include <algorithm>
+#include <array>
+
+#include "viz/frame/find.h"
+#include "viz/frame/message_words.h"
+#include "viz/stage/parts.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr float kCostOfCoveringWay = 20;
+constexpr float kCostOfCoveringLabel = 60;
+
+Pen stack_pen(const Stage& stage, Rgb color = 0) { return stage.ui.semibold(stage.font, color); }
+
+bool is_reply(const WaitingStack& stack) {
+  return stack.client != nullptr ? stack.client->is_reply : raft::is_response(stack.message->message.type);
+}
+
+void stack_server_messages(Stage& stage) {
+  for (const MessageView& view : stage.frame.messages) {
+    const Route* route = view.waits ? route_of(stage, view.message.from, view.message.to) : nullptr;
+    if (route == nullptr) continue;
+    const auto stack =
+        std::find_if(stage.stacks.begin(), stage.stacks.end(), [&](const WaitingStack& other) {
+          return other.message != nullptr && other.message->message.from == view.message.from &&
+                 other.message->message.to == view.message.to;
+        });
+    if (stack == stage.stacks.end()) {
+      stage.stacks.push_back({route->curve, &view, nullptr, 1, end_of_way(view, *route)});
+      continue;
+    }
+    ++stack->count;
+    if (view.id != stage.selection.message) continue;
+    stack->message = &view;
+    stack->end = end_of_way(view, *route);
+  }
+}
+
+bool is_on_same_way(const ClientMessageView& a, const ClientMessageView& b) {
+  return a.server == b.server && a.is_reply == b.is_reply;
+}
+
+void stack_client_messages(Stage& stage) {
+  if (stage.client.empty()) return;
+  for (const ClientMessageView& view : stage.frame.waiting.clients) {
+    const auto stack =
+        std::find_if(stage.stacks.begin(), stage.stacks.end(), [&](const WaitingStack& other) {
+          return other.client != nullptr && is_on_same_way(*other.client, view);
+        });
+    if (stack == stage.stacks.end()) {
+      const Curve& way = stage.route_from_client(stage.index_of(view.server)).curve;
+      stage.stacks.push_back({view.is_reply ? way.reversed() : way, nullptr, &view});
+      continue;
+    }
+    ++stack->count;
+    if (stage.kept.client_message == view) stack->client = &view;
+  }
+}
+
+Words whole_label_of(const Stage& stage, const WaitingStack& stack) {
+  if (stack.client != nullptr) return Words(stack.client->label);
+  return waiting_label_of(stage.frame, *stack.message) + state_in_snapshot(stage, stack.message->message);
+}
+
+Pen count_pen(const Stage& stage) {
+  return stage.ui.semibold(type::kSmall * stage.scale(), stage.ui.theme().ground);
+}
+
+float width_of_count(const Stage& stage, const WaitingStack& stack) {
+  return stack.count > 1
+             ? std::max(16 * stage.scale(), text_width(count_pen(stage), digits(stack.count)) + 8)
+             : 0;
+}
+
+// Requests and replies both stand nearer to the follower, where a broadcast has the most room.
+float home_of(const WaitingStack& stack) {
+  return stack.end * (stack.client != nullptr || stack.end < 1 ? 0.5F : is_reply(stack) ? 0.42F : 0.58F);
+}
+
+// 0, -1, 1, -2, 2 …
+int alternating(int step) { return step % 2 == 0 ? step / 2 : -(step + 1) / 2; }
+
+// The free place on its link that is nearest to its home, moved `aside` px from the line. Empty if there is none.
+Rect find_place(const LabelPlacer& placer, const WaitingStack& stack, Vec2 size, float aside) {
+  constexpr int kSteps = 32;
+  const Vec2 way = normalised(stack.curve.at(1) - stack.curve.at(0));
+  for (int step = 0; step <= kSteps; ++step) {
+    const float at = home_of(stack) + static_cast<float>(alternating(step)) / kSteps;
+    if (at < 0 || at > 1) continue;
+    const Rect box = placer.inside(box_around(stack.curve.at(at) + Vec2{-way.y, way.x} * aside, size));
+    if (placer.is_free(box) && distance_to(stack.curve.at(stack.end), box) >= 6) return box;
+  }
+  return {};
+}
+
+// A label moves along its link if its place is taken, then beside it, and then gets shorter.
+void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack) {
+  stack.box = {};
+  stack.label.clear();
+  const Words brief = stack.client != nullptr ? (is_reply(stack) ? "reply" : "request")
+                                              : brief_label_of(stack.message->message);
+  const float count = width_of_count(stage, stack);
+  const StackPlace* last = nullptr;
+  for (const StackPlace& place : stage.kept.stack_places) {
+    if (place.from == stack.curve.at(0) && place.to == stack.curve.at(1)) last = &place;
+  }
+  const Words whole = whole_label_of(stage, stack);
+  const std::size_t bare =
+      whole.starts_with("snapshot") ? whole.find(':') : std::min(whole.find(" ("), whole.find(", "));
+  const std::array<Words, 4> forms{whole, whole.substr(0, bare), brief, Words()};
+  const auto size_of = [&](const Words& label) {
+    return label.empty()
+               ? Vec2{std::max(count, 12 * stage.scale()), (count > 0 ? 16 : 12) * stage.scale()}
+               : Vec2{text_width(stack_pen(stage), label) + 1.2F * stage.font + count, 1.8F * stage.font};
+  };
+  const auto take = [&](const Words& label, const Rect& box) {
+    stack.label = label;
+    placer.reserve(stack.box = box);
+  };
+  // A stack stays under the pointer while clicks go through its messages.
+  for (std::size_t i = 0; last != nullptr && i < (stack.count > 1 ? forms.size() - 1 : 1); ++i) {
+    const Rect kept = box_around(last->at, size_of(forms.at(i)));
+    if (placer.is_free(kept.inset(-1, -1))) return take(forms.at(i), kept);
+  }
+  // Only the clients' messages are white, so they can be told from others even far from their line.
+  const int max_aside = stack.client != nullptr ? 12 : 4;
+  for (std::size_t i = 0; i < forms.size(); ++i) {
+    if (i + 1 < forms.size() && (forms.at(i).empty() || (i > 0 && forms.at(i) == forms.at(i - 1))))
+      continue;
+    const Vec2 size = size_of(forms.at(i));
+    for (int aside = 0; aside <= max_aside; ++aside) {
+      const Rect box =
+          find_place(placer, stack, size + Vec2{4, 4}, static_cast<float>(alternating(aside)) * size.y / 2);
+      if (!box.empty()) return take(forms.at(i), box.inset(2, 2));
+    }
+  }
+}
+
+void locate_messages(Stage& stage, WaitingStack& stack) {
+  stack.at = stack.box.empty() ? stack.curve.at(home_of(stack)) : stack.box.center();
+  for (std::size_t i = 0; i < stage.frame.messages.size() && stack.message != nullptr; ++i) {
+    const MessageView& view = stage.frame.messages[i];
+    if (view.waits && view.message.from == stack.message->message.from &&
+        view.message.to == stack.message->message.to)
+      stage.message_at[i] = stack.at;
+  }
+}
+
+Rgb colour_of_stack(const Stage& stage, const WaitingStack& stack) {
+  const Theme& theme = stage.ui.theme();
+  return stack.client != nullptr ? theme.text : message_line_color(theme, stack.message->message);
+}
+
+// A request is a box, and a reply a pill.
+void draw_stack(const Stage& stage, const WaitingStack& stack, bool is_chosen, bool is_hovered) {
+  Ui& ui = stage.ui;
+  const Theme& theme = ui.theme();
+  const Rgb color = colour_of_stack(stage, stack);
+  const float corner = is_reply(stack) || stack.label.empty() ? stack.box.h / 2 : kCellCorner;
+  const float share = stack.label.empty() ? 1 : is_reply(stack) ? 0 : 0.2F;
+  fill(ui.list(), stack.box, ink(blend(theme.ground, color, share)), corner);
+  outline(ui.list(), stack.box, ink(is_chosen || is_hovered ? theme.accent : color), corner,
+          is_chosen ? 3.0F : 1.5F);
+  Rect rest = stack.box;
+  if (stack.count > 1 && !stack.label.empty()) rest.cut_right(4);
+  const Rect count = rest.cut_right(width_of_count(stage, stack));
+  draw_text(ui.list(), stack_pen(stage, stack.end < 1 ? theme.muted : theme.text), rest.center(),
+            stack.label, Align::Center);
+  if (stack.count == 1) return;
+  fill(ui.list(), box_around(count.center(), {count.w, 16 * stage.scale()}), ink(theme.text),
+       8 * stage.scale());
+  draw_text(ui.list(), count_pen(stage), count.center(), digits(stack.count), Align::Center);
+}
+
+Rect box_of_loss(const WaitingStack& stack) { return box_around(stack.curve.at(stack.end), {13, 13}); }
+
+}  // namespace
+
+void lay_out_waiting(Stage& stage) {
+  if (stage.frame.waiting.is_shown) {
+    stack_client_messages(stage);
+    stack_server_messages(stage);
+  }
+  if (chosen_client_stack(stage) == nullptr) stage.kept.client_message.reset();
+  if (stage.stacks.empty()) return stage.kept.stack_places.clear();
+  LabelPlacer trial = stage.placer;
+  for (WaitingStack& stack : stage.stacks) {
+    place_stack(stage, trial, stack);
+    locate_messages(stage, stack);
+    stage.placer.reserve(stack.curve.points(0, stack.end), kCostOfCoveringWay);
+    if (stack.box.empty()) continue;
+    const Rect& box = stack.box;
+    const std::array<Vec2, 5> around{
+        box.min(), {box.right(), box.y}, box.max(), {box.x, box.bottom()}, box.min()};
+    stage.placer.reserve(around, kCostOfCoveringLabel);
+  }
+}
+
+void settle_waiting(Stage& stage) {
+  Passing<WaitingStack*> displaced;
+  for (WaitingStack& stack : stage.stacks) {
+    const bool stays = !stack.box.empty() && stage.placer.is_free(stack.box.inset(-1, -1));
+    stays ? stage.placer.reserve(stack.box) : displaced.push_back(&stack);
+  }
+  for (WaitingStack* stack : displaced) {
+    place_stack(stage, stage.placer, *stack);
+    locate_messages(stage, *stack);
+  }
+  stage.kept.stack_places.clear();
+  for (WaitingStack& stack : stage.stacks) {
+    if (!stack.label.empty())
+      stage.kept.stack_places.push_back({stack.curve.at(0), stack.curve.at(1), stack.at});
+    stack.has_cross = stack.end < 1 && stage.placer.is_free(box_of_loss(stack));
+    if (stack.has_cross) stage.placer.reserve(box_of_loss(stack));
+  }
+}
+
+const WaitingStack* chosen_client_stack(const Stage& stage) {
+  const auto found = std::find_if(stage.stacks.begin(), stage.stacks.end(), [&](const WaitingStack& stack) {
+    return stack.client != nullptr && stage.kept.client_message == *stack.client;
+  });
+  const bool is_selected = found != stage.stacks.end() && stage.selection.request_shown &&
+                           stage.selection.request == found->client->request;
+  return is_selected ? &*found : nullptr;
+}
+
+// Choosing it again chooses the next of its stack.
+void choose_client_message(const Stage& stage, const WaitingStack& stack) {
+  const std::vector<ClientMessageView>& all = stage.frame.waiting.clients;
+  const ClientMessageView* chosen = stack.client;
+  for (std::size_t step = 1; step < all.size() && &stack == chosen_client_stack(stage); ++step) {
+    const ClientMessageView& next =
+        all[(static_cast<std::size_t>(stack.client - all.data()) + step) % all.size()];
+    if (chosen == stack.client && is_on_same_way(next, *stack.client)) chosen = &next;
+  }
+  stage.kept.client_message = *chosen;
+  stage.kept.bar = {};
+  stage.selection.select(chosen->server);
+  stage.selection.select_request(chosen->request);
+  stage.selection.stage.offers_for = stage.selection.subject();
+}
+
+void draw_waiting(const Stage& stage, const Hovered& hovered) {
+  for (const WaitingStack& stack : stage.stacks) {
+    const bool is_lost = stack.end < 1;
+    draw_stage_line(
+        stage, stack.curve.points(0, stack.end),
+        {ink(colour_of_stack(stage, stack), is_lost ? 0.6F : 1), 1.5F, is_lost ? 0 : 11 * stage.scale()});
+    if (stack.has_cross) draw_lost_cross(stage.ui, stack.curve.at(stack.end), 5.5F);
+  }
+  for (const WaitingStack& stack : stage.stacks) {
+    const MessageView* view = stack.message;
+    if (!stack.box.empty())
+      draw_stack(
+          stage, stack,
+          view != nullptr ? view->id == stage.selection.message : &stack == chosen_client_stack(stage),
+          view != nullptr ? hovered.message == view : hovered.client == &stack);
+    const Words name =
+        view != nullptr ? digits(view->message.from.value()) + "." + digits(view->message.to.value())
+                        : (is_reply(stack) ? "reply." : "request.") + digits(stack.client->server.value());
+    stage.ui.reachable("waiting." + name, stack.box.empty() ? box_around(stack.at, {12, 12}) : stack.box,
+                       reach_of(stage, kMessageRadius));
+  }
+}
+
+}  // namespace raftarium::viz
