@@ -62,6 +62,9 @@ void draw_state_words(const Stage& stage, std::size_t i) {
   const Theme& theme = ui.theme();
   const MemberView& member = stage.frame.members[i];
   const Rect& box = stage.states[i].words;
+  // Half a word would be harder to read than none.
+  const auto covers = [&](const StageOffer& offer) { return overlap(offer.box, box); };
+  if (!stage.stacks.empty() && std::any_of(stage.offers.begin(), stage.offers.end(), covers)) return;
   Words role = role_word(member, own_standing(stage.frame.configuration, member));
   const Words name = server_name(stage.frame, member.id);
   if (stage.has_name_beside(i) || (stage.rows && name.size() > kShortName)) role = name + " " + role;
