@@ -286,10 +286,12 @@ def test_comes_back_with_all_branches(open_window):
 def test_comes_back_with_its_assignment(open_window):
     desktop = open_window("?set=chapter:invent_raft&turns=points")
     desktop.click("gallery.start")
-    desktop.until("Submit", lambda s: "hand_in" in s["regions"] and not s["view"]["popup"])
+    desktop.until("the first round", lambda s: s["view"]["answer"] == "invent-copies")
     desktop.settled()
     desktop.start_again()
-    desktop.until("Submit again", lambda s: "hand_in" in s["regions"])
+    desktop.until("that round again", lambda s: s["view"]["answer"] == "invent-copies")
+    desktop.click("scenarios")
+    desktop.until("the assignment", lambda s: "gallery.hand_in" in s["regions"])
 
 
 def test_remembers_all_controls(open_window):

@@ -162,11 +162,15 @@ class Desktop:
         self.until("an answer to " + " ".join(map(str, arguments)),
                    lambda s: s["handled"] >= before + presses and s["view"]["drawn"])
 
-    def click(self, region, button=1, across=0.5):
-        """A single click. Waits if it would be the second half of a double click."""
+    def aim(self, region, across=0.5):
+        """The place for a single click. Waits if it would be the second half of a double click."""
         at = self.place(region, across)
         if math.dist(at, self.clicked[0]) < SAME_PLACE:
             time.sleep(max(0, self.clicked[1] + DOUBLE_CLICK_S - time.monotonic()))
+        return at
+
+    def click(self, region, button=1, across=0.5):
+        at = self.aim(region, across)
         self.press(1, "mousemove", *at, "click", button)
         self.clicked = at, time.monotonic()
 

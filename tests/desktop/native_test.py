@@ -87,7 +87,7 @@ def answer(portal, *paths):
 
 def click_for_dialog(desktop, region):
     """Does not wait for a picture, because there is none while a dialog is open."""
-    desktop.xdotool("mousemove", *desktop.place(region), "click", 1)
+    desktop.xdotool("mousemove", *desktop.aim(region), "click", 1)
 
 
 def shows(desktop, name):

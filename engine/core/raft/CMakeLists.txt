@@ -10,6 +10,7 @@ raftarium_module(
   HEADERS
     bugs.h decision.h dialect.h fixes.h inspection.h message.h packed_entries.h raft.h raw_node.h rule_hook.h
     storage.h types.h
+  INNER_HEADERS core.h rules.h
   DEPENDS base)
 # Built as one translation unit with high optimisation, because each step calls many small functions of the core.
 # -mtune does not change the instruction set. g++'s default clears a message with `rep stos`, which is slow. Two
