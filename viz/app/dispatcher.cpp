@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "viz/app/activities/search_activity.h"
 #include "viz/drawing/text.h"
+#include "viz/frame/summary.h"
 
 namespace raftarium::viz {
 namespace {
@@ -247,6 +248,9 @@ void Dispatcher::deliver_more(double real_s) {
     if (goes_on && !deliveries_.is_running())
       bench.say(base::text("Stopped after ", Deliveries::kMaxMoves, " moves. The cluster is still busy."),
                 false);
+    // The last caption is seldom the one that matters.
+    if (!frame.waiting.next && deliveries_.made() > 1)
+      bench.say(kept("All delivered. " + summary_of(frame)), false);
     to_.sessions.keep();
     bench.refresh();
   }

@@ -16,7 +16,8 @@ bool brings_news(const Frame& frame, const raft::Message& message) {
   if (receiver == nullptr || receiver->process == Process::Crashed) return false;
   const raft::Status& status = receiver->status;
   if (message.term != status.hard_state.term) return true;
-  if (!raft::is_response(message.type)) return message.commit > status.hard_state.commit;
+  if (!raft::is_response(message.type))
+    return message.commit > status.hard_state.commit || status.soft_state.leader != message.from;
   return std::any_of(status.progress.begin(), status.progress.end(), [&](const raft::ProgressView& peer) {
     return peer.id == message.from && message.type == raft::MessageType::MsgAppResp &&
            peer.match < message.index;

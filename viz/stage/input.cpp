@@ -293,8 +293,8 @@ void hint(const Stage& stage, const Hovered& hovered) {
   }
 }
 
-// The label of a waiting message comes first, then members, then whatever is nearest. At equal distances a message wins over a request, a request over the
-// end of a link, and that over a cut.
+// The label of a waiting message comes first, then members, then whatever is nearest. At equal distances a message wins
+// over a request, a request over the end of a link, and that over a cut.
 Hovered pick(const Stage& stage, Vec2 pointer) {
   for (const WaitingStack& stack : stage.stacks) {
     if (stack.box.empty() || !stack.box.inset(-2, -2).contains(pointer)) continue;

@@ -255,12 +255,13 @@ void lay_out_arrived(Stage& stage) {
         return view.message.type == raft::MessageType::MsgSnap && is_sent_in_step(stage, view);
       }))
     return;
-  // After a move by hand the user knows what has arrived, and its reply needs the link.
-  const auto is_reply_to_it = [&](const MessageView& view) {
-    return is_stacked(stage, view) && view.message.from == mark->server && view.message.to == mark->peer;
+  // After a move by hand the user knows what has arrived, and what waits needs the link.
+  const auto shares_link = [&](const MessageView& view) {
+    return is_stacked(stage, view) &&
+           std::minmax(view.message.from, view.message.to) == std::minmax(mark->server, mark->peer);
   };
   if (stage.frame.waiting.is_by_hand &&
-      std::any_of(stage.frame.messages.begin(), stage.frame.messages.end(), is_reply_to_it))
+      std::any_of(stage.frame.messages.begin(), stage.frame.messages.end(), shares_link))
     return;
   FeaturedMessage& lead = stage.arrived;
   const bool is_lost = mark->cause == Cause::Loss;

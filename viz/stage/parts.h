@@ -152,7 +152,7 @@ struct QuietMessage {
   FeaturedMessage::Arrow arrow;
 };
 
-// The messages that wait on one link while the clock is paused. The label is that of the selected one, or of the oldest.
+// The messages that wait on one link while the clock is paused. The label is the selected or the oldest one's.
 struct WaitingStack {
   Curve curve;
   const MessageView* message = nullptr;       // null on the way from or to the clients

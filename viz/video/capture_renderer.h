@@ -20,7 +20,8 @@ class CaptureRenderer : private CommandSink {
  public:
   explicit CaptureRenderer(lab::Scenario scenario) : timeline_(std::move(scenario)) {}
 
-  // Goes to this time, or to this `move` of it (CaptureOptions::Paced). Returns what is wrong with the capture's view; the rest of it applies.
+  // Goes to this time, or to this `move` of it (CaptureOptions::Paced). Returns what is wrong with the capture's view;
+  // the rest of it applies.
   // REQUIRES: check(capture) has succeeded.
   base::Status set(const CaptureOptions& capture, std::int64_t time_us, std::optional<PlayClock> clock = {},
                    std::uint64_t move = 0);

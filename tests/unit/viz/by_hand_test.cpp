@@ -72,6 +72,7 @@ class Lecturer : public FreePlayer {
       draw(1, kLongPictureS);
       read_caption();
     }
+    if (view("notice").starts_with("All delivered.")) app().workbench().notices().dismiss();
     finish_gliding();
   }
 
@@ -397,6 +398,32 @@ TEST_SUITE("by hand") {
         EXPECT(renderer.frame().digest == timeline.digest());
       }
     }
+  }
+
+  TEST_CASE("a vote that arrives twice counts once, and the buttons stay when nothing waits any more") {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
+      Lecturer lecturer("paper", size);
+      lecturer.at_server(1, "timeout");
+      lecturer.deliver(1, 3);
+      for (const std::string& button :
+           {lecturer.stack(3, 1), std::string("offer.more"), std::string("menu.message.duplicate")})
+        lecturer.click(button);
+      for (int copy = 0; copy < 2; ++copy) lecturer.deliver(3, 1);
+      lecturer.expect_said("{1} gets the same vote again.");
+      const Rect place = lecturer.region("deliver_next");
+      lecturer.push("deliver_all");
+      EXPECT(lecturer.region("deliver_next") == place);
+      for (std::size_t who = 0; who < 5; ++who)
+        EXPECT(lecturer.member(who).status.soft_state.leader == lecturer.ids[1]);
+    }
+  }
+
+  TEST_CASE("a retry that commits together with its first attempt is skipped") {
+    Lecturer lecturer("paper");
+    lecturer.at_server(0, "propose");
+    for (const char* button : {"deliver_next", "drop_all", "retry", "deliver_all"}) lecturer.push(button);
+    EXPECT(lecturer.log_of(0) == "X=1 X=1");
+    lecturer.expect_said("{0} skips entry 2.");
   }
 
   TEST_CASE("a screen reader delivers and drops messages, a client's too") {

@@ -49,14 +49,20 @@ std::string reason_of_vote(const raft::Decision& vote) {
                     grounds.is_up_to_date ? "" : logs);
 }
 
+// Of the last entry. It may repeat one that is applied in the same step.
 bool skips_duplicate(const ReplayedStep& step, const raft::Decision& apply) {
-  const auto entry = entry_in(step.after, apply.node, index_in(apply, 2));
-  if (!entry || entry->type != raft::EntryType::Normal || !contains(step.before.members(), apply.node))
+  if (!contains(step.before.members(), apply.node) || !step.before.member(apply.node).running())
     return false;
   const member::Member& before = step.before.member(apply.node);
-  const auto command = kv::decode(entry->data);
-  return command.ok() && before.running() && before.applied() < entry->index &&
-         kv::Store(before.store()).apply(*command).repeated;
+  kv::Store store = before.store();
+  bool is_repeated = false;
+  for (raft::Index index = before.applied() + 1; index <= index_in(apply, 2); index = index + 1) {
+    const auto entry = entry_in(step.after, apply.node, index);
+    if (!entry) return false;
+    const auto command = kv::decode(entry->data);
+    is_repeated = entry->type == raft::EntryType::Normal && command.ok() && store.apply(*command).repeated;
+  }
+  return is_repeated;
 }
 
 bool has_led(const DecisionMark& mark) {
@@ -96,6 +102,8 @@ void refine_election(const raft::Decision& decision, const DecisionMark& mark,
         const char* vote = decision.rule == raft::Rule::CountVotes ? "vote" : "pre-vote";
         one.what = base::text(mark.message->reject ? "{n} is refused a " : "{n} gets a ", vote, '.');
         one.why = base::text("It has no majority: it needs the ", vote, "s of {q} servers.");
+        if (mark.change && contains(mark.change->before.votes_granted, mark.peer))
+          one = {base::text("{n} gets the same ", vote, " again."), "Each server counts only once."};
       }
       if (!decision.taken && follows) one = {"{n} gives up.", "Too many have rejected it.", {}, "gives up"};
       if (!decision.taken && follows && decision.rule == raft::Rule::CountPreVotes)

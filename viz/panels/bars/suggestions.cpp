@@ -2,6 +2,7 @@
 
 #include "viz/actions/suggestions.h"
 
+#include <algorithm>
 #include <array>
 
 #include "viz/actions/controls.h"
@@ -54,6 +55,15 @@ float width_of_move_buttons(const Ui& ui) {
   return width;
 }
 
+// Their buttons then stay, or a press too many would hit whatever has taken their place.
+bool has_just_moved(const Frame& frame) {
+  return frame.actions != nullptr &&
+         std::any_of(frame.actions->begin(), frame.actions->end(), [&](const lab::ActionMark& mark) {
+           return mark.event == frame.event && mark.time_us == frame.time_us &&
+                  sim::is_move(mark.action.command);
+         });
+}
+
 // The buttons keep their places while the count changes.
 void draw_move_buttons(const DockRoom& room, Rect row) {
   const auto& [frame, chrome, selection, commands, ui, area] = room;
@@ -62,28 +72,28 @@ void draw_move_buttons(const DockRoom& room, Rect row) {
   const Pen pen = ui.semibold(type::kBody, ui.theme().text);
   if (const float width = text_width(pen, "000 messages wait") + 12; width <= spare) {
     const Rect at = row.cut_left(width);
-    const Words count = waiting.messages > 1    ? digits(waiting.messages) + " messages wait"
-                        : waiting.messages == 1 ? "1 message waits"
-                        : waiting.next          ? "A disk syncs"
-                                                : "The client waits";
+    const Words count = waiting.messages > 1      ? digits(waiting.messages) + " messages wait"
+                        : waiting.messages == 1   ? "1 message waits"
+                        : waiting.next            ? "A disk syncs"
+                        : waiting.retries.empty() ? "Nothing waits"
+                                                  : "The client waits";
     draw_text(ui.list(), pen, {at.right() - 12, at.center().y}, count, Align::Right);
     ui.region("waiting_count", at);
-  }
-  if (!waiting.next) {
-    const Offer retry = retry_offer(waiting.retries.back());
-    if (ui.button(row.cut_left(ui.button_width(retry.label)), {retry.name, retry.label, retry.tooltip, ""}))
-      commands.act(retry.command);
-    return;
   }
   for (const MoveButton& one : kMoveButtons) {
     const Control& control = control_named(one.control);
     const bool is_first = &one == kMoveButtons.data();
     const char* label = spare < 0 ? one.brief : control.words();
     const Rect at = row.cut_left(std::min(row.w, ui.button_width(label)));
+    if (!waiting.next && !waiting.retries.empty() && &one == &kMoveButtons.back()) {
+      const Offer retry = retry_offer(waiting.retries.back());
+      if (ui.button(at, {retry.name, retry.label, retry.tooltip, ""})) commands.act(retry.command);
+      return;
+    }
     if (chrome.delivers_all && &one == &kMoveButtons[1]) label = "Stop";
     if (ui.button(at, {control.name, label, control.tooltip, control.key, Icon::None,
-                       is_first ? Button::Style::Primary : Button::Style::Plain,
-                       &one != &kMoveButtons.back() || waiting.messages > 0})) {
+                       is_first && waiting.next ? Button::Style::Primary : Button::Style::Plain,
+                       &one == &kMoveButtons.back() ? waiting.messages > 0 : waiting.next.has_value()})) {
       selection.stage.offers_for = {};
       perform(control, frame, selection, commands);
     }
@@ -140,14 +150,13 @@ void draw_suggestions(const DockRoom& room) {
     row.cut_right(kSuggestionGap);
   }
   const Waiting& waiting = frame.waiting;
-  const bool has_moves = !chrome.playing && waiting.is_shown && (waiting.next || !waiting.retries.empty());
-  const bool has_deliveries = has_moves && waiting.next;
-  const float spare = has_deliveries        ? width_of_move_buttons(ui)
-                      : has_moves           ? ui.button_width("Retry")
+  const bool has_moves = !chrome.playing && waiting.is_shown &&
+                         (waiting.next || !waiting.retries.empty() || has_just_moved(frame));
+  const float spare = has_moves             ? width_of_move_buttons(ui)
                       : guide.is_taken_over ? 0
                                             : kTouchTarget + kSuggestionGap;
   constexpr float kFaultsWidth = 350;
-  if (!has_deliveries || row.w >= spare + kFaultsWidth) {
+  if (!has_moves || row.w >= spare + kFaultsWidth) {
     if (is_wide) draw_row_title(ui, row, "Try");
     draw_suggested_faults(room, row, spare);
   }
