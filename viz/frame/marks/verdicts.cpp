@@ -126,8 +126,9 @@ void refine(const ReplayedStep& step, const raft::Decision& decision, const Deci
     case raft::Rule::AppendConsistency:
       one.why = !decision.holds[0] ? "It has no entry at index {0}, where the leader's message continues."
                 : !decision.taken  ? "Its entry {0} must have term {3}, as on {p}, but has term {2}."
-                : index_in(decision, 0).is_zero() ? "At index 1, no earlier entry has to match."
-                                                  : "Its log matches {p}'s through entry {0}.";
+                : index_in(decision, 0).is_zero()
+                    ? "The message starts at index 1, so nothing has to match."
+                    : "Its log matches {p}'s through entry {0}.";
       if (!decision.taken) one.tag = "rejects";
       break;
     case raft::Rule::VoteStaleTerm:
