@@ -429,11 +429,12 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
   for (std::size_t i = 0; leader != nullptr && leader != &member && i < leader->status.progress.size();
        ++i) {
     const raft::ProgressView& peer = leader->status.progress[i];
-    const Words match = digits(peer.match.value());
-    const Words next = digits(peer.next.value());
+    const auto worded = [&](const char* match, const char* next) {
+      return match + digits(peer.match.value()) + next + digits(peer.next.value());
+    };
     if (peer.id == member.id)
-      rows.push_back({Kind::Progress, "match " + match + " · next " + next, match + " · " + next,
-                      Callout::Tone::Quiet});
+      rows.push_back(
+          {Kind::Progress, worded("match ", " · next "), worded("", " · "), Callout::Tone::Quiet});
   }
   // Its disk says that it is syncing.
   if (has_disk_below(stage, stage.index_of(member.id)) && !context.is_selected &&

@@ -114,7 +114,7 @@ void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack) {
   const std::array<Words, 4> forms{whole, whole.substr(0, bare), brief, Words()};
   const auto size_of = [&](const Words& label) {
     return label.empty()
-               ? Vec2{std::max(count, 12 * stage.scale()), (count > 0 ? 16 : 12) * stage.scale()}
+               ? Vec2{std::max(count, 12 * stage.scale()), (count > 0 ? 16.0F : 12.0F) * stage.scale()}
                : Vec2{text_width(stack_pen(stage), label) + 1.2F * stage.font + count, 1.8F * stage.font};
   };
   const auto take = [&](const Words& label, const Rect& box) {

@@ -86,7 +86,7 @@ struct Request {
 struct ClientMessage {
   std::uint64_t request = 0;
   bool is_reply = false;
-  friend auto operator<=>(const ClientMessage&, const ClientMessage&) = default;
+  friend auto operator<=>(const ClientMessage&, const ClientMessage&) = default;  // NOLINT(*-nullptr)
 };
 
 // "write x=5", "delete x", "swap x from 5 to 6", "read x (lease)"

@@ -13,7 +13,7 @@
 
 namespace raftarium::tables {
 
-inline constexpr auto& is_up_to_date = raft::Rules::is_up_to_date;
+inline constexpr auto& is_up_to_date = raft::Rules::is_up_to_date;  // NOLINT(*-naming): a function
 
 // The rows that are certain to vote for this one, including itself. REQUIRES: it runs, and its log is known.
 std::bitset<kMaxServers> voters_for(const Table& table, std::size_t candidate);

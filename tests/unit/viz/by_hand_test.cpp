@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "free_player.h"
 #include "support/test.h"
+#include "viz/actions/acts.h"
 #include "viz/video/capture_renderer.h"
 
 namespace raftarium::viz {

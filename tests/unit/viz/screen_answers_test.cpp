@@ -299,7 +299,11 @@ TEST_SUITE("answers on the screen") {
       student.app().act(about(sim::Command::Kind::Crash, raft::NodeId(3)));
       student.draw(3);
       EXPECT(student.sentence_in("caption.what").starts_with("S3 crashes."));
-      undoes ? student.app().workbench().steer(cmd::Undo{}) : student.push("back_to_step");
+      if (undoes) {
+        student.key(ImGuiKey_U);
+        EXPECT(student.frame().digest == digest);
+      }
+      student.push("back_to_step");
       student.draw(3);
       EXPECT(student.card().step == 1);
       EXPECT(student.frame().digest == digest);

@@ -21,10 +21,4 @@ void TakenOver::back() {
 
 void TakenOver::will_act(const sim::Command& /*command*/) { bench().cancel_script(); }
 
-void TakenOver::reverted() {
-  if (!bench().can_travel(Direction::Back) ||
-      bench().history().steps(Direction::Back).back().document.serial != bench().serial())
-    back();
-}
-
 }  // namespace raftarium::viz

@@ -22,7 +22,6 @@ class TakenOver : public FreePlay {
   void next_moment() override { back(); }  // a presenter's remote
   void previous_moment() override { back(); }
   void will_act(const sim::Command& command) override;
-  void reverted() override;
   bool is_disposable() const override { return true; }
 
  private:
