@@ -1,10 +1,13 @@
 // Figures in an article: ?embed=1, and its messages.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { drawn, figureOf, inspect, until } from './figures.mjs';
 import { host } from './hosts.mjs';
-import { suite } from './suite.mjs';
+import { scratch } from './published.mjs';
+import { cli, suite } from './suite.mjs';
 
 const test = suite('figure');
 
@@ -114,6 +117,9 @@ test("each parameter in the manual's table has its effect", async (tools) => {
   const usual = await look('');
   const adds = (name) => ({ regions }) => [regions, usual.regions]
     .map((all) => Object.keys(all).some((one) => one.startsWith(name))).join() === 'true,false';
+  const file = join(scratch(), 'recording.json');
+  writeFileSync(file, JSON.stringify({ raftarium: 8, title: 'Recorded', recording: { at: '1s', digest: '0' } }));
+  const [recording] = /#s=\S+/.exec(execFileSync(cli, ['share', file], { encoding: 'utf8', stdio: 'pipe' }));
   const recolours = ({ colours }) => colours !== usual.colours;
   // The first virtual millisecond takes a real second.
   const isSlow = async () => {
@@ -125,6 +131,7 @@ test("each parameter in the manual's table has its effect", async (tools) => {
     moment: ['=2', ({ moment, time_us: timeUs }) => Boolean(moment) && timeUs > usual.time_us],
     from: ['=1s&t=2s', ({ from_us: fromUs }) => fromUs === 1e6],
     until: ['=1.5s', ({ until_us: untilUs }) => untilUs === 1.5e6],
+    replay: [`&from=200ms${recording}`, ({ time_us: timeUs, until_us: untilUs }) => timeUs === 2e5 && untilUs === 1e6],
     speed: ['=0.001', isSlow],
     stage: ['=rows', ({ regions }) => regions['member.1'][0] === regions['member.2'][0]],
     disks: ['=on', adds('disk.')],

@@ -63,6 +63,7 @@ void App::close() {
 }
 
 void App::show_again(const std::string& view) {
+  opening().cancel();  // the user has gone back from its link
   const std::optional<View> wanted = view_named(view.substr(0, view.find(' ')));
   if (!wanted || !bench_.has_cluster()) return;
   ImGui::ClosePopupsOverWindow(nullptr, false);
