@@ -118,7 +118,8 @@ test("each parameter in the manual's table has its effect", async (tools) => {
   const adds = (name) => ({ regions }) => [regions, usual.regions]
     .map((all) => Object.keys(all).some((one) => one.startsWith(name))).join() === 'true,false';
   const file = join(scratch(), 'recording.json');
-  writeFileSync(file, JSON.stringify({ raftarium: 8, title: 'Recorded', recording: { at: '1s', digest: '0' } }));
+  writeFileSync(file, JSON.stringify({ raftarium: 8, title: 'Recorded', duration: '3s',
+    recording: { at: '1s', digest: '0'.repeat(16) } }));
   const [recording] = /#s=\S+/.exec(execFileSync(cli, ['share', file], { encoding: 'utf8', stdio: 'pipe' }));
   const recolours = ({ colours }) => colours !== usual.colours;
   // The first virtual millisecond takes a real second.
