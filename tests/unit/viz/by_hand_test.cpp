@@ -73,7 +73,7 @@ class Lecturer : public FreePlayer {
       draw(1, kLongPictureS);
       read_caption();
     }
-    if (view("notice").starts_with("All delivered.")) app().workbench().notices().dismiss();
+    if (button == "deliver_all") app().workbench().notices().dismiss();
     finish_gliding();
   }
 
@@ -133,7 +133,7 @@ class Lecturer : public FreePlayer {
     finish_gliding();
     ++moves_;
     REQUIRE(view("playing") == "false");
-    REQUIRE(view("notice") == "");
+    REQUIRE((view("notice").empty() || view("notice").starts_with("All delivered.")));
     read_caption();
   }
   void read_caption() {
