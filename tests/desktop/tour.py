@@ -72,16 +72,22 @@ PICTURES = [
 ]
 
 
-# The README's first animation. It begins in a turn, after the first move and with S1's moves offered. Then come the
+# The README's first animation: the user pauses, writes, and drops one AppendEntries. Each click is a region, and the
+# seconds for which its result is shown.
+BY_HAND = "?scenario=new_cluster&t=2s&paused", (1100, 760)
+BY_HAND_CLICKS = [("transport.play", 0.8), ("member.{leader}", 0.5), ("offer.propose", 1.0), ("deliver_next", 1.5),
+                  ("waiting.{leader}.{follower}", 1.0), ("offer.message.drop", 2.5), ("deliver_all", 5.0)]
+RUNNING_FRAMES = 8  # before the pause
+POINTER_FRAMES, POINTER_FRAME_S = 5, 0.07  # on the way to each click
+POINTER = "path 'M 0,0 L 0,22 6,17 10,26 14,24 10,16 17,16 Z'"  # a screenshot has no pointer, so one is drawn
+
+# Its second animation. It begins in a turn, after the first move and with S1's moves offered. Then come the
 # winning move and the repair.
 ROUND = "?answer=invent-better-log&moves=", (1100, 690)
 ROUND_OPENING = ["click member.1", "click offer.heal", "await card.made.1 card.move", "settle", "click member.1",
                  "await offer.timeout"]
 ROUND_CLICKS = ["offer.timeout", "card.choice.1", "card.choice.0", "card.next"]
 FRAME_S = 0.25  # with more frames, ImageMagick runs out of the memory that Debian's policy gives it
-
-# Its second animation, as arguments of `film`.
-ANIMATION = ["?answer=wal", "--rate", "10", "--size", "880x520", "--out", str(ROOT / "assets/docs/torn_write.gif")]
 
 
 def perform(desktop, act):
@@ -150,6 +156,60 @@ def take(program, picture):
             desktop.close()
 
 
+def save_animation(frames, name):
+    """`frames`: ImageMagick's arguments for each frame and its delay."""
+    path = ROOT / "assets" / "docs" / name
+    # One palette for all frames. With -colors each gets its own, and unchanged pixels then differ between frames.
+    subprocess.run(["convert", *frames, "-alpha", "off", "+dither", "+remap", "-layers", "optimize", path], check=True)
+    print(f"{path}: {path.stat().st_size // 1024} KiB", flush=True)
+
+
+def take_by_hand(program):
+    """Takes a screenshot after each click, and moves a drawn pointer over it to the next click."""
+    link, size = BY_HAND
+    with tempfile.TemporaryDirectory() as folder:
+        desktop = Desktop(program, [link], size, folder, all_controls=False)
+        frames = []
+
+        def screenshot():
+            file = f"{folder}/{len(frames)}.ppm"
+            subprocess.run(["import", "-window", "root", file], env=desktop.environment, check=True)
+            return file
+
+        def show(file, pointer, seconds):
+            frames.extend(["(", "-delay", str(round(100 * seconds)), file, "-fill", "white", "-stroke", "black",
+                           "-draw", f"translate {pointer[0]:.0f},{pointer[1]:.0f} {POINTER}", ")"])
+
+        def between(start, end, share):
+            return [a + (b - a) * share for a, b in zip(start, end)]
+
+        try:
+            desktop.until("a first picture", lambda s: s["frame"])
+            desktop.focus()
+            leader = leader_of(desktop.settled())["id"]
+            follower = (leader + 2) % 5 + 1  # across the ring, where the link has room for the buttons
+            start, pointer = desktop.place("stage", 0.4, 0.9), desktop.place(BY_HAND_CLICKS[0][0])
+            perform(desktop, "away")
+            perform(desktop, "key space")
+            for frame in range(1, RUNNING_FRAMES + 1):
+                shown = screenshot()
+                show(shown, between(start, pointer, frame / RUNNING_FRAMES), FRAME_S)
+            for region, seconds in BY_HAND_CLICKS:
+                region = region.format(leader=leader, follower=follower)
+                start, pointer = pointer, desktop.place(region, 0.7, 0.7)  # off centre, so that the label stays legible
+                for frame in range(1, POINTER_FRAMES + 1):
+                    show(shown, between(start, pointer, frame / POINTER_FRAMES),
+                         POINTER_FRAME_S if frame < POINTER_FRAMES else FRAME_S)
+                desktop.click(region)
+                perform(desktop, "away")
+                desktop.settled()
+                shown = screenshot()
+                show(shown, pointer, seconds)
+        finally:
+            desktop.close()
+        save_animation(frames, "by_hand.gif")
+
+
 def take_round(program):
     """Records the window at its own pace, and holds each stop for a reader."""
     link, size = ROUND
@@ -183,8 +243,7 @@ def take_round(program):
                 record()
         finally:
             desktop.close()
-        subprocess.run(["convert", *frames, "+dither", "-colors", "128", "+remap", "-layers", "optimize",
-                        ROOT / "assets/docs/invent_raft.gif"], check=True)
+        save_animation(frames, "invent_raft.gif")
 
 
 def take_attached(program):
@@ -219,10 +278,10 @@ def main():
             take(program, picture)
     if options.only in "attached":
         take_attached(program)
+    if options.only in "by_hand":
+        take_by_hand(program)
     if options.only in "round":
         take_round(program)
-    if options.only in "animation":
-        subprocess.run([program, "film", *ANIMATION], check=True)
     return 0
 
 
