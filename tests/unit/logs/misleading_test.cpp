@@ -465,6 +465,46 @@ TEST_CASE("a member that granted its vote is not among those that gave none") {
                 {"why cc33 and dd44 gave no vote"});
 }
 
+TEST_CASE("a member whose log or candidate shows its answer to a vote request is not silent") {
+  const auto election_with = [](const LogLines& answers) {
+    LogLines lines{logs::etcd(0, "aa11 is starting a new election at term 5"),
+                   logs::etcd(0, "aa11 became candidate at term 6"),
+                   logs::etcd(0, "aa11 [logterm: 5, index: 90] sent MsgVote request to bb22 at term 6"),
+                   logs::etcd(0, "aa11 [logterm: 5, index: 90] sent MsgVote request to cc33 at term 6"),
+                   logs::etcd(0.05, "bb22 became follower at term 6")};
+    for (const std::string& answer : answers) lines.push_back(logs::etcd(0.1, answer));
+    return lines;
+  };
+  const std::string from = " from aa11 [logterm: 5, index: 90] at term 6";
+  const std::string is_ahead = " [logterm: 5, index: 99, vote: 0] rejected MsgVote" + from;
+  expect_answer(
+      election_with({"bb22" + is_ahead}),
+      {"bb22 rejected a vote request of aa11, whose log was behind. No line says why cc33 gave no vote.",
+       "Check that cc33 runs"},
+      {"firewalls"});
+  expect_answer(election_with({"bb22" + is_ahead, "cc33" + is_ahead}),
+                {"bb22 and cc33 rejected a vote request"}, {"No line says why", "firewalls"});
+  expect_answer(election_with({"bb22 [logterm: 5, index: 90, vote: cc33] rejected MsgVote" + from}),
+                {"bb22 rejected a vote request. No line says why cc33 gave"}, {"behind"});
+  expect_answer(election_with({"aa11 received MsgVoteResp rejection from cc33 at term 6"}),
+                {"cc33 rejected a vote request. No line says why bb22 gave"});
+  expect_answer(
+      election_with({"bb22 [logterm: 5, index: 90, vote: 0] cast MsgVote for aa11 [logterm: 5, index: 90] "
+                     "at term 6"}),
+      {"No line says why cc33 gave"});
+}
+
+TEST_CASE("writes stop when a slow sync begins, if an election follows within two timeouts") {
+  const auto election_at = [](const std::string& seconds) {
+    const std::string time = "2026-03-01 10:00:" + seconds + " I | raft: aa11 ";
+    return LogLines{"2026-03-01 10:00:20.000000 W | wal: sync duration of 10s, expected less than 1s",
+                    time + "is starting a new election at term 5", time + "became candidate at term 6"};
+  };
+  for (const char* seconds : {"20.300000", "21.600000", "21.990000"})
+    expect_answer(election_at(seconds), {"from 10:00:10 on"});
+  expect_answer(election_at("25.000000"), {"from 10:00:25 on"});
+}
+
 TEST_CASE("the alarm CORRUPT blames no member, and its member 0 is none") {
   const auto alarm = [](const std::string& from) {
     return logs::etcd(20, "alarm raised", R"(,"alarm":"CORRUPT","from":")" + from + '"');

@@ -192,11 +192,12 @@ class Doctor {
     return true;
   }
 
-  // A slow sync is logged at its end. If the member's trouble follows at once, writes stopped when the sync began.
+  // A slow sync is logged at its end. If the member's trouble follows, writes stopped when the sync began. Messages
+  // that waited for the sync restart the election timer, which then runs for up to two election timeouts.
   void begin_with_sync(Fact& gap, const Case& one) const {
     const TimeUs noticed_us = gap.from_us;
     for (const Event* sync :
-         history_.slow_syncs(noticed_us - history_.timeout_us(), noticed_us + kLongestSyncUs)) {
+         history_.slow_syncs(noticed_us - 2 * history_.timeout_us(), noticed_us + kLongestSyncUs)) {
       TimeUs from_us = sync->time_us - sync->duration_us;
       if (one.leader_term != nullptr && !one.leader_term->before)
         from_us = std::max(from_us, one.leader_term->from_us);

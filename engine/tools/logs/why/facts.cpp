@@ -330,11 +330,27 @@ Answer only_connected(In in) {
   return holds(fail_after_connecting(in.history, in.about.members, in.about.from_us, in.about.until_us));
 }
 
-// The members that were asked for their vote, and never gave one.
+// The members that rejected a vote request of the case, by their own logs or by the candidate's.
+MemberList rejecting_voters(In in) {
+  MemberList voters = ask(in, "about:refused_vote").value_or(Fact()).members;
+  add_members(voters, ask(in, "by:got_refusal").value_or(Fact()).others);
+  return voters;
+}
+
+// Those of them that do not give the candidate's older log as their reason.
+Answer other_rejections(In in) {
+  const MemberList ahead = ask(in, "about:refused_vote/older_log").value_or(Fact()).members;
+  const MemberList rest = filtered(rejecting_voters(in), [&](MemberId one) { return !is_in(ahead, one); });
+  return holds(!rest.empty(), {rest});
+}
+
+// The members that were asked for their vote, and that no line shows to have granted or rejected it.
 Answer withheld_votes(In in) {
-  const MemberList granted = ask(in, "by:got_vote").value_or(Fact()).others;
+  MemberList answered = rejecting_voters(in);
+  add_members(answered, ask(in, "by:got_vote").value_or(Fact()).others);
+  add_members(answered, ask(in, "about:cast_vote").value_or(Fact()).members);
   const MemberList rest = filtered(ask(in, "by:asked_vote").value_or(Fact()).others,
-                                   [&](MemberId one) { return !is_in(granted, one); });
+                                   [&](MemberId one) { return !is_in(answered, one); });
   return holds(!rest.empty(), {rest});
 }
 
@@ -483,6 +499,8 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"was_alone", was_alone},
     {"pre_vote", [](In in) { return holds(in.chronicle.uses_pre_vote); }},
     {"withheld_votes", withheld_votes},
+    {"rejected", [](In in) { return holds(!rejecting_voters(in).empty()); }},
+    {"other_rejections", other_rejections},
     {"only_closed", only_closed},
     {"only_connected", only_connected},
     {"missed_leader", missed_leader},
