@@ -326,6 +326,23 @@ base::Status replace_rare_separator(std::vector<TextRow>& lines, std::string_vie
   return {};
 }
 
+// "const logs: Logs = {S1: [1], S2: [1]};" becomes "logs = {S1: [1], S2: [1]}". In such a statement, the semicolon does
+// not begin an empty log. Any other line stays as it is.
+std::string without_statement_syntax(const std::string& line) {
+  const std::string_view bare = base::trimmed(line, " \t;");
+  const std::size_t equals = bare.find('=');
+  const bool is_assigned = equals < bare.find('{') && !has_any(bare.substr(0, equals), kDigits);
+  const std::string_view value = base::trimmed(bare.substr(is_assigned ? equals + 1 : 0));
+  const Tokens tokens(value);
+  if (tokens.size() != 1 || !tokens[0].is_group() || !has_any(tokens[0].text, "[{")) return line;
+  if (!is_assigned)
+    return value.starts_with('{') && line.find(';') > line.find('{') ? std::string(value) : line;
+  const Texts words = base::words_in(bare.substr(0, std::min(equals, bare.find(':'))));
+  const bool is_declared = words.size() > 1 && is_among(" const let var val auto export ", words.front());
+  if (!is_declared && (words.size() != 1 || bare.find(':') < equals || has_any(words[0], ";"))) return line;
+  return base::text(words.back(), " = ", value);
+}
+
 // Makes a row of each log: a line may have several.
 void add_rows(const std::vector<TextRow>& lines, Sheet& sheet) {
   const bool semicolons = has_semicolon_cells(lines);
@@ -336,6 +353,10 @@ void add_rows(const std::vector<TextRow>& lines, Sheet& sheet) {
     if (!semicolons) {
       std::string unquoted = line.plain;
       std::erase(unquoted, '"');
+      // A single log in such a statement is not cut, and keeps its row.
+      if (const std::string bare = without_statement_syntax(unquoted);
+          with_digits <= 1 && bare != unquoted && logs_in_line(bare, false, sheet).size() > 1)
+        unquoted = bare;
       parts = cut_at(unquoted, ';');
       if (parts.size() == 1)
         parts = with_digits <= 1 ? logs_in_line(unquoted, false, sheet) : series_in_line(unquoted);
