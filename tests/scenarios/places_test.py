@@ -25,12 +25,13 @@ def test_an_unused_setting_makes_no_difference(on_recording):
     done = on_recording("compare", "--set=request_timeout=2s", "--json")
     result = json.loads(done.stdout)
     assert result["a"] == result["b"] and result["first_difference"] is None
-    assert "no longer follows" not in done.stderr
+    assert "keeps its time" not in done.stderr
 
 
 def test_a_lost_place_is_reported(on_recording):
     done = on_recording("compare", "--set=latency_min=90ms", "--json")
-    assert '"crash S5" no longer follows a message from S1 to S3' in done.stderr
+    assert ('"crash S5" keeps its time, but the run has changed: it used to come right after a message from S1 to S3'
+            in done.stderr)
 
 
 def test_measure_plays_the_recorded_run_for_its_seed(on_recording):

@@ -124,7 +124,7 @@ TEST_SUITE("place") {
   TEST_CASE("an action whose event is gone keeps its time, is reported, and returns with the event") {
     const Scenario slower = replay_with_settings(crashed_between_votes(), "latency_min=90ms").value();
     const std::string told =
-        "\"crash S5\" no longer follows a message from S1 to S3, because there is none at its time";
+        "\"crash S5\" keeps its time, but the run has changed: it used to come right after a message from S1 to S3";
     EXPECT(slower.warnings == std::vector{told});
     EXPECT(whole_story_of(slower).find(told) != std::string::npos);
     EXPECT(broadcast_in(slower) == " x5 x4 x3");

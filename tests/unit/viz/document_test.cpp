@@ -382,7 +382,8 @@ TEST_SUITE("document") {
     EXPECT(user.screen.frame().digest == in_a);
     EXPECT(user.timeline().world().leader() == raft::NodeId(1));
     user.steer(cmd::ChangeSettings{"latency_min=90ms"});
-    EXPECT(user.screen.app().notice().find("\"crash S5\" no longer follows a message from S1 to S3") !=
+    EXPECT(user.screen.app().notice().find("\"crash S5\" keeps its time, but the run has changed: "
+                                           "it used to come right after a message from S1 to S3") !=
            std::string::npos);
   }
 

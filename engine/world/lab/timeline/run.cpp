@@ -20,8 +20,9 @@ sim::World first_world(const Scenario& scenario) {
 }  // namespace
 
 std::string displacement_of(const Action& action, const sim::Names& names) {
-  return '"' + action_in_words(action.command, names) + "\" no longer follows " +
-         describe(action.follows.value_or(sim::Place{}), names) + ", because there is none at its time";
+  return '"' + action_in_words(action.command, names) +
+         "\" keeps its time, but the run has changed: it used to come right after " +
+         describe(action.follows.value_or(sim::Place{}), names);
 }
 
 Journal journal_of(const Scenario& scenario) {
