@@ -20,7 +20,7 @@ raftarium_module(
     telling/narration_waits.cpp telling/rules.cpp
     telling/backlogs.cpp telling/campaigns.cpp telling/ground_truth.cpp telling/livelock.cpp
     telling/recoveries.cpp telling/stalls.cpp
-    telling/narration_messages.cpp telling/narration_reads.cpp
+    telling/narration_messages.cpp telling/narration_reads.cpp telling/narration_snapshots.cpp
     timeline/action_tracker.cpp timeline/causes.cpp timeline/compare.cpp timeline/kept_session.cpp timeline/moments.cpp
     timeline/pending_triggers.cpp timeline/play.cpp timeline/run.cpp timeline/timeline.cpp
     timeline/timeline_restore.cpp timeline/trace.cpp

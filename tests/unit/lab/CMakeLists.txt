@@ -18,7 +18,7 @@ raftarium_test(
     narration_facts.cpp narration_facts_clients.cpp narration_facts_core.cpp narration_facts_messages.cpp
     narration_facts_test.cpp narration_facts_violations.cpp narration_facts_waits.cpp narration_facts_world.cpp
     narration_fold_test.cpp narration_names_test.cpp narration_past_test.cpp narration_truth_test.cpp
-    narration_waits_test.cpp narration_facts_backlogs.cpp
+    narration_waits_test.cpp narration_facts_backlogs.cpp narration_facts_snapshots.cpp
     narration_facts_commits.cpp narration_facts_recoveries.cpp narration_forecasts.cpp narration_recoveries_test.cpp
     narration_facts_mistakes.cpp narration_facts_probes.cpp narration_facts_settings.cpp narration_mistakes_test.cpp
   DEPENDS lab scenarios counterexamples)

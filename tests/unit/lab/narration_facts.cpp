@@ -117,9 +117,9 @@ bool read(std::string_view pattern, const std::string& in, std::size_t at, Words
 const std::vector<Sentence>& all_sentences() {
   static const std::vector<Sentence> kAll = [] {
     std::vector<Sentence> list;
-    for (const auto part :
-         {of_violations(), of_the_core(), of_commits(), of_probes(), of_recoveries(), of_clients(),
-          of_messages(), of_the_world(), of_waiting(), of_backlogs(), of_mistakes(), of_settings()})
+    for (const auto part : {of_violations(), of_the_core(), of_commits(), of_probes(), of_recoveries(),
+                            of_snapshots(), of_clients(), of_messages(), of_the_world(), of_waiting(),
+                            of_backlogs(), of_mistakes(), of_settings()})
       list.insert(list.end(), part.begin(), part.end());
     return list;
   }();
@@ -240,6 +240,9 @@ void note(const sim::World& world, Past& past) {
   for (const NodeId node : world.members()) {
     if (world.process(node) == sim::ProcessState::Paused && role(world, node) == raft::Role::Leader)
       past.paused_us = world.now_us();
+    if (!runs(world, node)) continue;
+    if (world.member(node).node().has_lease()) past.leases.emplace(node, world.member(node).node().term());
+    past.compacted[node] = world.member(node).node().first_index() - 1;
   }
   if (leader != raft::kNone && !is_outnumbered(world, leader)) past.backed_us = world.now_us();
   const raft::Index commit = leader == raft::kNone ? raft::Index() : world.member(leader).node().commit();
@@ -251,6 +254,9 @@ void note(const sim::World& world, Past& past) {
   for (const sim::Event& event : world.events()) {
     if (event.kind == sim::Event::Kind::Raft)
       past.terms[event.node] = std::max(past.terms[event.node], term(world, event.node).value());
+    // The member may have halted in the same step.
+    if (event.kind == sim::Event::Kind::Raft && event.raft.kind == raft::Event::Kind::SnapshotRestored)
+      past.compacted[event.node] = event.raft.entry.index;
   }
 }
 

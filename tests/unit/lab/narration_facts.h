@@ -68,7 +68,10 @@ struct Past {
   std::set<NodeId> overwritten{};  // members that have truncated their logs
   std::set<NodeId>
       pre_voted_in_vain{};  // since the last election was won, and without a candidacy afterwards
-  // These two end before that step.
+  // These four end before that step.
+  std::set<std::pair<NodeId, raft::Term>>
+      leases{};                               // each member, with each term in which it has held a lease
+  std::map<NodeId, raft::Index> compacted{};  // the end of each member's snapshot when it last ran
   std::set<std::pair<NodeId, NodeId>> followed{};  // each member, with each leader that it has had
   std::set<NodeId> lagged{};                       // members that have lacked a committed entry
 
@@ -107,6 +110,7 @@ std::span<const Sentence> of_the_core();
 std::span<const Sentence> of_commits();
 std::span<const Sentence> of_probes();
 std::span<const Sentence> of_recoveries();
+std::span<const Sentence> of_snapshots();
 std::span<const Sentence> of_clients();
 std::span<const Sentence> of_messages();
 std::span<const Sentence> of_violations();

@@ -85,7 +85,18 @@ bool has_slow_store(const Said& s, const sim::Request& r) {
 }
 
 bool has_reply(const Said& s, const sim::Request& r) {
-  return r.answered_by == s.who() && std::abs(r.done_us - r.sent_us - s.words.time.front()) <= 500;
+  if (r.answered_by != s.who()) return false;
+  if (s.words.time.empty()) return r.done_us - r.sent_us < 50;
+  return s.words.time.front() > 0 && std::abs(r.done_us - r.sent_us - s.words.time.front()) <= 500;
+}
+
+bool is_acknowledged_entry(const Said& s, const sim::Request& r) {
+  return r.index.value() == s.n() && took_effect_as(s.after, r, s.n()) && has_reply(s, r);
+}
+
+bool is_acknowledged_retry(const Said& s, const sim::Request& r) {
+  return s.n(0) < s.n(1) && r.index.value() == s.n(1) && took_effect_as(s.after, r, s.n(0)) &&
+         has_reply(s, r);
 }
 
 bool is_linearizable_by_lease(const Said&, const sim::Request& r) {
@@ -184,7 +195,77 @@ bool reads_at_leader(const Said& s) {
          role(s.after, asked(s).at) == raft::Role::Leader;
 }
 
+// The request that a client has made, or that the step's events are about.
+const sim::Request& subject(const Said& s) {
+  return s.line.request == 0 ? asked(s) : s.after.requests()[s.line.request - 1];
+}
+
+// Returns the request of the step that has the line's words and was sent at the sentence's time, or null.
+const sim::Request* request_sent_then(const Said& s) {
+  for (const sim::Event& event : s.after.events()) {
+    const std::uint64_t id =
+        event.command != nullptr ? std::max(event.command->request, event.command->reply) : event.request;
+    if (id == 0 || id > s.after.requests().size()) continue;
+    const sim::Request& request = s.after.requests()[id - 1];
+    if (request.sent_us / 1000 == s.words.time.front() / 1000 &&
+        s.line.what.find(request_words(request).substr(0, 30)) != std::string::npos)
+      return &request;
+  }
+  return nullptr;
+}
+
+bool is_overtaken_read(const Said& s) {
+  const sim::Request* read = request_sent_then(s);
+  const auto& all = s.after.requests();
+  return read != nullptr && read->is_read() &&
+         std::any_of(all.begin(), all.end(), [&](const sim::Request& write) {
+           return write.state == State::Committed && write.done_us > read->sent_us &&
+                  write.key() == read->key() &&
+                  request_words(write).substr(0, 30) == s.words.text.front().substr(0, 30);
+         });
+}
+
+bool leads_without_lease(const Said& s, NodeId node) {
+  return runs(s.after, node) && role(s.after, node) == raft::Role::Leader &&
+         !s.after.member(node).node().has_lease();
+}
+
+bool has_lease_run_out(const Said& s) {
+  return leads_without_lease(s, s.who()) && s.past.leases.contains({s.who(), term(s.after, s.who())}) &&
+         status(s.after, s.who()).lead_transferee == raft::kNone;
+}
+
+bool is_unaware_of_commit(const Said& s) {
+  const raft::Status follower = status(s.after, s.who());
+  return subject(s).is_read() && subject(s).is_linearizable() &&
+         follower.hard_state.commit.value() < s.n() &&
+         status(s.after, follower.soft_state.leader).hard_state.commit.value() >= s.n();
+}
+
 constexpr Sentence kClients[] = {
+    {"That request was sent at {t}.", [](const Said& s) { return request_sent_then(s) != nullptr; }},
+    {"That request was sent at {t}, before {*} was acknowledged.", is_overtaken_read},
+    {"A local read is serializable, not linearizable.",
+     [](const Said& s) {
+       return subject(s).is_read() && subject(s).mode == member::ReadMode::Serializable;
+     }},
+    {"The read waits until {S} learns that entry {n} is committed.", is_unaware_of_commit},
+    {"While its lease lasts, {S} serves a linearizable read without asking the others.",
+     [](const Said& s) { return reads_at_leader(s) && s.after.member(s.who()).node().has_lease(); }},
+    {"{S} has no lease, and the setting lease_reads is off.",
+     [](const Said& s) {
+       return leads_without_lease(s, s.who()) && !s.after.config().of(s.who()).lease_reads;
+     }},
+    {"{S} has no lease during a leadership transfer.",
+     [](const Said& s) {
+       return leads_without_lease(s, s.who()) && status(s.after, s.who()).lead_transferee != raft::kNone;
+     }},
+    {"{S} has no lease at present.", [](const Said& s) { return leads_without_lease(s, s.who()); }},
+    {"{S}'s lease has run out: no majority has renewed it.", has_lease_run_out},
+    {"The read needs a majority instead.",
+     [](const Said& s) {
+       return subject(s).is_read() && subject(s).is_linearizable() && leads_without_lease(s, s.line.node);
+     }},
     {"A client asks {S} to {*}.",
      [](const Said& s) {
        const sim::Request& request = s.after.requests().back();
@@ -226,7 +307,7 @@ constexpr Sentence kClients[] = {
        return s.who() == asked(s).at && reads_at_leader(s) &&
               term_at(s.after, s.who(), now.commit.value()) < now.term;
      }},
-    {"Before a leader answers, a majority must confirm that it still leads.",
+    {"Before a leader answers a linearizable read, a majority must confirm that it still leads.",
      [](const Said& s) {
        return reads_at_leader(s) && !s.after.config().of(asked(s).at).lease_reads &&
               !s.after.config().bugs.contains(raft::Bug::ReadWithoutQuorum);
@@ -321,14 +402,15 @@ constexpr Sentence kClients[] = {
      [](const Said& s) { return about(s, is_local_read); }},
     {"In this model, a local read also sees writes that are still being applied.",
      [](const Said& s) { return about(s, has_slow_store); }},
-    {"The leader relies on its lease, and therefore on the clocks: {S} serves the read at index {n}.",
+    {"The leader relies on its lease, and therefore on the clocks, for a linearizable read: {S} serves the read at "
+     "index {n}.",
      [](const Said& s) {
        return about(s, [](const Said& said, const sim::Request& r) {
          return r.by_lease && r.answered_by == said.who() && r.index.value() == said.n() &&
                 impatient(said, r).empty();
        });
      }},
-    {"The leader relies on its lease: {S} serves the read at index {n}.",
+    {"The leader relies on its lease for a linearizable read: {S} serves the read at index {n}.",
      [](const Said& s) {
        return about(s, [](const Said& said, const sim::Request& r) {
          return r.by_lease && r.answered_by == said.who() && r.index.value() == said.n();
@@ -338,8 +420,8 @@ constexpr Sentence kClients[] = {
      [](const Said& s) { return names_unsafe_lease(s, s.words.time.back()); }},
     {"That lease is not safe: it lasts up to {t}, and {S&} may vote for another leader at any time.",
      [](const Said& s) { return names_unsafe_lease(s, 0); }},
-    {"A majority confirmed the leader after the read arrived, so index {n} covers every write that was "
-     "acknowledged before it (ReadIndex).",
+    {"A majority confirmed the leader after the read arrived, so the read is linearizable (ReadIndex). Index {n} "
+     "covers every write that was acknowledged before the read began.",
      [](const Said& s) {
        return about(s, [](const Said& said, const sim::Request& r) {
          return is_read_by_index(said, r) && r.index >= r.floor && !misses_a_write(said.after, r) &&
@@ -391,20 +473,15 @@ constexpr Sentence kClients[] = {
        });
      }},
     {"It is entry {n} of the log; {S} has applied it, and the client has the reply after {t}.",
-     [](const Said& s) {
-       return about(s, [](const Said& said, const sim::Request& r) {
-         return r.index.value() == said.n() && took_effect_as(said.after, r, said.n()) &&
-                has_reply(said, r);
-       });
-     }},
+     [](const Said& s) { return about(s, is_acknowledged_entry); }},
     {"It took effect as entry {n} of the log. Entry {n} is a retry that changed nothing; {S} has applied it, and the "
      "client has the reply after {t}.",
-     [](const Said& s) {
-       return about(s, [](const Said& said, const sim::Request& r) {
-         return said.n(0) < said.n(1) && r.index.value() == said.n(1) &&
-                took_effect_as(said.after, r, said.n(0)) && has_reply(said, r);
-       });
-     }},
+     [](const Said& s) { return about(s, is_acknowledged_retry); }},
+    {"It is entry {n} of the log; {S} has applied it, and the client has the reply.",
+     [](const Said& s) { return about(s, is_acknowledged_entry); }},
+    {"It took effect as entry {n} of the log. Entry {n} is a retry that changed nothing; {S} has applied it, and the "
+     "client has the reply.",
+     [](const Said& s) { return about(s, is_acknowledged_retry); }},
     {"The client gives up on {*}.",
      [](const Said& s) {
        return about(s, [](const Said& said, const sim::Request& r) {

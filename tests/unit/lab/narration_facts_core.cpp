@@ -309,11 +309,11 @@ constexpr Sentence kCore[] = {
      }},
     {"{S} has not heard of it, and still acts as the leader of term {n}.",
      [](const Said& s) { return leads(s.after, s.who(), s.n()) && s.n() < s.line.term.value(); }},
-    {"The winner's log ends at entry {n} of term {n}.",
+    {"The winner's log ended at entry {n} of term {n} at the election.",
      [](const Said& s) {
        return term_at(s.before, s.line.node, s.n(0)).value() == s.n(1) && won_with(s, s.n(0));
      }},
-    {"The winner's log is empty.",
+    {"The winner's log was empty at the election.",
      [](const Said& s) { return status(s.before, s.line.node).last_index.is_zero() && won_with(s, 0); }},
     // Refused votes.
     {"{S} ignores {S}'s PreVote for term {n}.", is_left_unanswered<Type::MsgPreVote, Type::MsgPreVoteResp>},
@@ -585,7 +585,8 @@ constexpr Sentence kCore[] = {
     {"{S} installs a snapshot through index {n}.",
      [](const Said& s) {
        return status(s.before, s.who()).hard_state.commit.value() < s.n() &&
-              (status(s.after, s.who()).hard_state.commit.value() >= s.n() || ended(s, s.who()));
+              (ended(s, s.who()) ? s.after.member(s.who()).storage().first_index().value() > s.n()
+                                 : status(s.after, s.who()).hard_state.commit.value() >= s.n());
      }},
     {"It discards entries {n} to {n} of its own log, which it did not know to be committed.",
      [](const Said& s) { return s.n(0) < s.n(1) && had_uncommitted(s, s.n(0), s.n(1)); }},

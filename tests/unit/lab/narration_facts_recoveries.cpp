@@ -216,6 +216,8 @@ constexpr Sentence kRecoveries[] = {
      leads_too_few},
     {"{S} cannot confirm that it still leads: it does not reach a majority of both the old and the new voters.",
      leads_too_few},
+    {"{S} reaches only {n} of {n} voters, and needs {n}.", leads_too_few},
+    {"{S} does not reach a majority of both the old and the new voters.", leads_too_few},
     {"No server can reach a majority.", nobody_reaches_majority},
     {"Only {n} of {n} voters is running.", [](const Said& s) { return s.n() == 1 && are_few_running(s); }},
     {"Only {n} of {n} voters are running.", [](const Said& s) { return s.n() != 1 && are_few_running(s); }},

@@ -271,7 +271,8 @@ constexpr Sentence kWorld[] = {
      [](const Said& s) {
        const raft::Status now = status(s.after, who(s));
        return now.hard_state.term.value() == s.n(0) && now.last_index.value() == s.n(1) &&
-              !is_empty_disk(s.after, who(s));
+              !is_empty_disk(s.after, who(s)) &&
+              s.after.member(who(s)).storage().snapshot().snapshot->term.is_zero();
      }},
     {"{S} is paused.", [](const Said& s) { return s.after.process(s.who()) == Process::Paused; }},
     {"Its clock stops, and incoming messages queue up.",

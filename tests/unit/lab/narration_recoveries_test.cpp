@@ -140,5 +140,162 @@ TEST_CASE("a lost majority is told at once, and so is the candidate's shortfall"
   EXPECT(told(story, "No server can reach a majority.").size() == 1);
 }
 
+constexpr const char* kSteady = R"("members": 3, "latency_min": "10ms", "latency_mean": "0s")";
+
+TEST_CASE("a late result says which request it answers") {
+  const auto story_with = [](const std::string& more) {
+    return checked_story(
+        3, "1s",
+        base::text(
+            kSteady,
+            R"(, "check_quorum": false, "pre_vote": false, "request_timeout": "3s", "election_timeout": "5s")"),
+        R"({"at": "0.2s", "do": "put", "key": "x", "value": "1"},
+        {"at": "0.4s", "do": "set_link", "to": "S1", "clogged": true},
+        {"at": "0.4s", "do": "read", "key": "x", "through": "S1"}, )" +
+            more + R"(, {"at": "0.85s", "do": "set_link", "to": "S1", "clogged": false})");
+  };
+  const std::string overtake = R"({"at": "0.45s", "do": "cut", "from": "S1", "to": "S2"},
+    {"at": "0.45s", "do": "cut", "from": "S1", "to": "S3"}, {"at": "0.5s", "do": "timeout", "node": "S2"},
+    {"at": "0.6s", "do": "put", "key": "x", "value": "2", "through": "S2"})";
+  const std::string read = R"({"at": "0.8s", "do": "read", "key": "x", "through": "S1"})";
+  for (const std::string& more : {overtake, base::text(overtake, ", ", read)})
+    expect_in_order(story_with(more),
+                    {"returns 1. That request was sent at 0.400 s, before write x=2 was acknowledged.",
+                     "so the read is linearizable (ReadIndex)."});
+  expect_in_order(story_with(read), {"returns 1. That request was sent at 0.400 s. A majority"});
+  expect_in_order(story_with(R"({"at": "0.5s", "do": "put", "key": "y", "value": "1", "through": "S1"},
+                                {"at": "0.6s", "do": "put", "key": "y", "value": "1", "through": "S1"})"),
+                  {"has the reply after 360 ms. That request was sent at 0.500 s."});
+  EXPECT(told(story_with(R"({"at": "0.8s", "do": "read", "key": "y", "through": "S1"})"), "That request")
+             .empty());
+}
+
+TEST_CASE("a lease read says why the leader has no lease") {
+  const auto story_with = [](const char* lease_reads, const std::string& action) {
+    return checked_story(
+        3, "1.4s",
+        base::text(kSteady, R"(, "election_timeout": ["500ms", "560ms"], "lease_reads": )", lease_reads),
+        R"({"at": "0.6s", "do": "isolate", "node": "S1"},
+        {"at": "0.7s", "do": "read", "key": "x", "mode": "lease", "through": "S1"}, )" +
+            action);
+  };
+  const auto read_at = [](const char* time, const char* mode) {
+    return base::text(R"({"at": ")", time, R"(", "do": "read", "key": "y", "through": "S1", "mode": ")",
+                      mode, "\"}");
+  };
+  for (const char* mode : {"lease", "linearizable"})
+    expect_in_order(
+        story_with("true", read_at("1.2s", mode)),
+        {"While its lease lasts, S1 serves a linearizable read without asking the others.",
+         "S1's lease has run out: no majority has renewed it. The read needs a majority instead. S1 "
+         "reaches only 1 of 3 voters, and needs 2."});
+  expect_in_order(story_with("true", R"({"at": "0.75s", "do": "transfer", "from": "S1", "to": "S2"}, )" +
+                                         read_at("0.8s", "lease")),
+                  {"S1 has no lease during a leadership transfer."});
+  expect_in_order(story_with("false", read_at("0.8s", "serializable")),
+                  {"S1 has no lease, and the setting lease_reads is off.",
+                   "A local read is serializable, not linearizable."});
+}
+
+TEST_CASE("a follower's read says that it waits to learn of a commit") {
+  const auto story_with = [](const std::string& cluster, const char* read_at) {
+    return checked_story(
+        3, "3s", cluster + R"(, "announce_commits": false, "heartbeat": "1s", "election_timeout": "5s")",
+        base::text(R"({"at": "1.2s", "do": "put", "key": "x", "value": "1"}, {"at": ")", read_at,
+                   R"(", "do": "read", "key": "x", "through": "S2"})"));
+  };
+  const std::string learner = R"("members": 2, "learners": ["S2"], "request_timeout": "2s")";
+  const std::string waits = "The read waits until S2 learns that entry 2 is committed.";
+  expect_in_order(story_with(learner, "1.4s"), {waits, "returns 1."});
+  expect_in_order(story_with(R"("members": 2, "learners": ["S2"], "request_timeout": "200ms")", "1.4s"),
+                  {waits, "The client gets no reply from S2 to read x (ReadIndex). " + waits});
+  EXPECT(told(story_with(learner, "2.5s"), "The read waits").empty());
+}
+
+TEST_CASE("a reply that takes no time is not given a duration") {
+  expect_in_order(checked_story(3, "1s", R"("members": 3, "latency_min": "0s", "latency_mean": "0s")",
+                                R"({"at": "0.5s", "do": "put", "key": "x", "value": "1"})"),
+                  {"S1 has applied it, and the client has the reply.\n"});
+}
+
+// S3 returns after S1 has compacted its log.
+const std::string kNeedsSnapshot = R"(
+    {"at": "0.3s", "do": "crash", "node": "S3"}, {"at": "0.4s", "do": "put", "key": "x", "value": "1"},
+    {"at": "0.6s", "do": "snapshot", "node": "S1"}, {"at": "0.7s", "do": "restart", "node": "S3"}, )";
+
+TEST_CASE(
+    "a snapshot that cannot be written is not told as installed, and leaves the caption to the halt") {
+  for (const std::string call :
+       {R"(write", "fault": "error)", R"(write", "fault": "short_write)", R"(sync", "fault": "error)"}) {
+    CAPTURE(call);
+    const auto story = checked_story(
+        3, "1s", kSteady,
+        base::text(
+            kNeedsSnapshot,
+            R"({"when": {"snapshot_sent": {"to": "S3"}}, "do": "fail_disk", "node": "S3", "call": ")", call,
+            R"("})"));
+    expect_in_order(
+        story,
+        {"S3 receives a snapshot through index 2. It halts before the snapshot is synced.\nS3 halts: "});
+    for (const StoryLine& line : story) EXPECT(line.topic != Topic::SnapshotInstalled);
+  }
+}
+
+TEST_CASE("a snapshot that a crash catches before its sync is told as lost only if it is") {
+  const auto story_with = [](const char* after, const char* unsynced) {
+    return checked_story(
+        3, "1.2s", R"("members": 3, "sync_min": "10ms")",
+        base::text(kNeedsSnapshot,
+                   R"({"when": {"message_delivered": {"type": "MsgSnap", "to": "S3"}}, "after": ")", after,
+                   R"(", "do": "crash", "node": "S3", "unsynced": ")", unsynced,
+                   R"("}, {"at": "1.2s", "do": "restart", "node": "S3"})"));
+  };
+  const std::string not_synced = "The snapshot through index 2 was not synced yet.";
+  const std::string recovered = "It recovers term 1 and a snapshot through index 2.\n";
+  expect_in_order(
+      story_with("5ms", "lost"),
+      {not_synced, "a log through index 1. The snapshot through index 2 that it had received is lost."});
+  expect_in_order(story_with("5ms", "kept"), {not_synced, recovered});
+  expect_in_order(story_with("100ms", "lost"), {"only synced writes survive.\nS3 restarts. " + recovered});
+}
+
+TEST_CASE("a restart and a rejected vote tell the part that a snapshot plays") {
+  const std::string compacts = R"({"at": "0.15s", "do": "isolate", "node": "S3"},
+    {"at": "0.2s", "do": "put", "key": "x", "value": "1"}, {"at": "0.3s", "do": "snapshot", "node": "S2"}, )";
+  expect_in_order(
+      checked_story(3, "0.6s", kSteady, compacts + R"({"at": "0.4s", "do": "put", "key": "x", "value": "2"},
+    {"at": "0.5s", "do": "crash", "node": "S2"}, {"at": "0.6s", "do": "restart", "node": "S2"})"),
+      {"It recovers term 1, a snapshot through index 2 and a log through index 3."});
+  expect_in_order(
+      checked_story(3, "0.6s", base::text(kSteady, R"(, "check_quorum": false, "pre_vote": false)"),
+                    compacts + R"({"at": "0.4s", "do": "crash", "node": "S1"},
+    {"at": "0.4s", "do": "heal_all"}, {"at": "0.4s", "do": "timeout", "node": "S3"})"),
+      {"S2's at entry 2 of term 1. S2's last entry is in its snapshot"});
+}
+
+TEST_CASE("a snapshot of an earlier term explains why another one is sent twice") {
+  const auto story = checked_story(
+      3, "3s", base::text(kSteady, R"(, "snapshot_part_bytes": 1024, "election_timeout": "2s")"), R"(
+    {"at": "0.1s", "do": "crash", "node": "S3"},
+    {"at": "0.2s", "do": "load", "key": "k", "count": 1, "value_bytes": 9000},
+    {"at": "0.4s", "do": "snapshot", "node": "S1"},
+    {"at": "0.4s", "do": "set_link", "from": "S1", "to": "S3", "bytes_per_second": 10000},
+    {"at": "0.5s", "do": "restart", "node": "S3"}, {"at": "0.8s", "do": "cut", "from": "S2", "to": "S3"},
+    {"at": "0.8s", "do": "transfer", "from": "S1", "to": "S2"},
+    {"at": "0.9s", "do": "transfer", "from": "S2", "to": "S1"})");
+  const std::string another = "Another snapshot from S1 is still on its way to S3.";
+  expect_in_order(story, {another, "S1 may take this for the end of its current transfer", another});
+}
+
+TEST_CASE("a failed restart says that it has cut off the torn tail that a halt left") {
+  expect_in_order(
+      checked_story(3, "2.1s", R"("members": 3)", R"(
+    {"at": "0.9s", "do": "fail_disk", "node": "S3", "call": "write", "fault": "short_write"},
+    {"at": "0.9s", "do": "set_disk", "node": "S3", "full": true}, {"at": "1s", "do": "put", "key": "x", "value": "2"},
+    {"at": "2s", "do": "restart", "node": "S3"}, {"at": "2.1s", "do": "restart", "node": "S3"})"),
+      {"S3 fails to restart. It cannot recover from its disk. It had already cut the torn tail off its log.",
+       "S3 fails to restart. It cannot recover from its disk.\n"});
+}
+
 }  // namespace
 }  // namespace raftarium::lab

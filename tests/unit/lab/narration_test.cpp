@@ -59,7 +59,8 @@ TEST_CASE("the story names an election's voters, and why they are enough") {
   l.run_until(1'000'000);
   const StoryLine* won = l.find(" wins term 1 with votes from ");
   REQUIRE(won != nullptr);
-  EXPECT(won->why.find("That is 3 of 5, a majority. The winner's log is empty.") != std::string::npos);
+  EXPECT(won->why.find("That is 3 of 5, a majority. The winner's log was empty at the election.") !=
+         std::string::npos);
   EXPECT(won->node == l.world.leader());
   EXPECT(l.find("starts a pre-vote for term 1") != nullptr);
   EXPECT(l.marked(Mark::Kind::Leader) == 1);

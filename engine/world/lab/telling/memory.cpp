@@ -78,7 +78,18 @@ void Memory::note_tail(const sim::World& world, const sim::Event& event) {
   Known& known = members_[event.node.value() - 1];
   const storage::MemoryDisk* disk = world.member(event.node).running() ? nullptr : world.disk(event.node);
   const bool was_torn = std::exchange(known.has_torn_tail, disk != nullptr && sim::has_torn_tail(*disk));
-  known.has_cut_tail_and_failed = was_torn && !known.has_torn_tail && disk != nullptr;
+  // A failed restart is followed by a halt in the same step.
+  if (event.kind == sim::Event::Kind::Acted)
+    known.has_cut_tail_and_failed = was_torn && !known.has_torn_tail && disk != nullptr;
+}
+
+void Memory::note_snapshot(const sim::World& world, const sim::Event& event) {
+  Known& known = members_[event.node.value() - 1];
+  const member::Member& member = world.member(event.node);
+  if (event.command->kind == sim::Command::Kind::Wipe) known.received_snapshot = raft::Index();
+  if (event.command->kind != sim::Command::Kind::Restart || !member.running()) return;
+  const raft::Index received = std::exchange(known.received_snapshot, raft::Index());
+  known.lost_snapshot = received > member.storage().snapshot().snapshot->index ? received : raft::Index();
 }
 
 void Memory::note(const sim::World& world) {
@@ -116,7 +127,8 @@ void Memory::note(const sim::World& world) {
     const bool may_stop =
         event.kind == sim::Event::Kind::Acted || event.kind == sim::Event::Kind::StorageFailed;
     if (event.node == noted && !may_stop) continue;
-    if (event.kind == sim::Event::Kind::Acted) note_tail(world, event);
+    if (may_stop) note_tail(world, event);
+    if (event.kind == sim::Event::Kind::Acted) note_snapshot(world, event);
     noted = event.node;
     note_log(world.member(noted), may_stop, members_[noted.value() - 1]);
   }
@@ -126,6 +138,7 @@ void Memory::note_log(const member::Member& member, bool has_stopped, Known& kno
   if (member.running()) {
     known.commit = member.node().commit();
     known.last = member.node().last_index();
+    if (member.node().has_lease()) known.leased_in = member.node().term();
     return;
   }
   if (!has_stopped) return;
@@ -147,7 +160,7 @@ void Memory::note_core(const sim::World& world, const raft::Event& event) {
       return;
     case RaftKind::SnapshotRestored:
       known.discarded = {event.entry.index, known.commit + 1, known.last};
-      known.commit = known.last = event.entry.index;
+      known.commit = known.last = known.received_snapshot = event.entry.index;
       return;
     case RaftKind::BecameLeader:
       known.leads_in = event.term;
@@ -159,6 +172,8 @@ void Memory::note_core(const sim::World& world, const raft::Event& event) {
       if (!contains(known.gave_up, event.peer)) known.gave_up.push_back(event.peer);
       return;
     case RaftKind::TransferStarted:
+      known.transferred_in = event.term;
+      [[fallthrough]];
     case RaftKind::LeaderLeft:
       known.gave_up.erase(std::remove(known.gave_up.begin(), known.gave_up.end(), event.peer),
                           known.gave_up.end());

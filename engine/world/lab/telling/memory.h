@@ -34,6 +34,14 @@ class Memory {
   const Discarded& discarded(raft::NodeId node) const { return of(node).discarded; }
   // True if the last restart of `node` has failed, but only after it had cut off a torn tail.
   bool has_cut_tail_and_failed(raft::NodeId node) const { return of(node).has_cut_tail_and_failed; }
+  // The last index of the newest snapshot that `node` has received since it started, synced or not. Otherwise 0.
+  raft::Index received_snapshot(raft::NodeId node) const { return of(node).received_snapshot; }
+  // The same for a snapshot that the last restart of `node` did not find.
+  raft::Index lost_snapshot(raft::NodeId node) const { return of(node).lost_snapshot; }
+  // True if `node` has held a lease in `term`, and has begun no leadership transfer, which also ends a lease.
+  bool has_had_lease(raft::NodeId node, raft::Term term) const {
+    return of(node).leased_in == term && of(node).transferred_in != term;
+  }
   // True if `leader` gave up its last handover to `to`.
   bool gave_up(raft::NodeId leader, raft::NodeId to) const { return contains(of(leader).gave_up, to); }
   // True if `node` was removed, but has not applied that change and still counts itself in.
@@ -84,6 +92,10 @@ class Memory {
     raft::NodeId kept_vote;
     raft::Term kept_in;
     raft::Term forced_in;
+    raft::Term leased_in;
+    raft::Term transferred_in;
+    raft::Index received_snapshot;
+    raft::Index lost_snapshot;
     std::optional<raft::Term> leads_in;
     std::map<raft::NodeId, Attempt> attempts;  // to reach this member, by leader
     std::set<raft::Index> rejected_matches;
@@ -98,6 +110,7 @@ class Memory {
   void note_configuration(const raft::RawNode& core, Known& known);
   void note_core(const sim::World& world, const raft::Event& event);
   void note_tail(const sim::World& world, const sim::Event& event);
+  void note_snapshot(const sim::World& world, const sim::Event& event);
   static void note_log(const member::Member& member, bool has_stopped, Known& known);
 
   std::vector<Known> members_;                // S1 first

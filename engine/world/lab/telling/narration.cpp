@@ -1,6 +1,7 @@
 #include "lab/telling/narration.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <utility>
 
@@ -61,6 +62,21 @@ std::string about_earlier_attempts(const sim::World& world, const sim::Request& 
                   entry.index, ".");
   }
   return "";
+}
+
+std::string about_reply(const sim::World& world, const sim::Request& write) {
+  const std::string wait = about_text(write.done_us - write.sent_us);
+  return text(entry_of_write(write), "; ", world.name(write.answered_by),
+              " has applied it, and the client has the reply",
+              wait == about_text(0) ? "" : " after " + wait, ".");
+}
+
+// What keeps a server from answering a read in time, besides a fault. Empty if nothing does.
+std::string why_read_waits(const sim::World& world, const Memory& memory, raft::NodeId node,
+                           const sim::Request& read) {
+  if (!read.is_read() || !read.is_linearizable()) return "";
+  const std::string no_lease = why_no_lease(world, memory, node, read);
+  return no_lease.empty() ? why_follower_waits(world, node, read.floor) : no_lease;
 }
 
 // A move by hand and its immediate result share one line.
@@ -140,6 +156,7 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
     case Kind::RequestTimedOut: {
       const sim::Request& request = world.requests()[event.request - 1];
       std::string why = obstacle_at(world, event.node, request);
+      if (why.empty()) why = why_read_waits(world, memory, event.node, request);
       if (!request.is_read())
         why += text(why.empty() ? "" : " ", "The client cannot know whether the write took effect.");
       return Told{text("The client gets no reply from ", world.name(event.node), " to ",
@@ -160,9 +177,7 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
       }
       if (event.request_state == sim::RequestState::Committed) {
         return Told{text("The client's ", request_text(request), " is acknowledged."),
-                    text(entry_of_write(request), "; ", world.name(request.answered_by),
-                         " has applied it, and the client has the reply after ",
-                         about_text(request.done_us - request.sent_us), ".")};
+                    about_reply(world, request)};
       }
       if (request.has_expired) {
         return Told{
@@ -281,6 +296,12 @@ std::string why_lost(const sim::World& world, const sim::Event& event) {
     default:
       return text("Because ", describe(event.loss), ".");
   }
+}
+
+bool has_just_halted(const sim::World& world, raft::NodeId node) {
+  return std::any_of(world.events().begin(), world.events().end(), [&](const sim::Event& event) {
+    return event.kind == sim::Event::Kind::StorageFailed && event.node == node;
+  });
 }
 
 const char* about_retry(const sim::Request& request) {
@@ -422,6 +443,27 @@ Topic topic_of(const sim::World& world, const sim::Event& event) {
   }
 }
 
+// A screen with room for one line must show a halt, and not the change that the server could not write.
+bool is_cut_short(const sim::World& world, const StoryLine& line) {
+  constexpr std::array kWriting{Topic::Leader,   Topic::StepDown,      Topic::Overwrite,
+                                Topic::Recovery, Topic::SnapshotTaken, Topic::SnapshotInstalled};
+  return std::find(kWriting.begin(), kWriting.end(), line.topic) != kWriting.end() &&
+         has_just_halted(world, line.node);
+}
+
+// Tells requests apart. For the result of a read that comes first, because a caption may have no room for more.
+void add_which_request(const sim::World& world, const sim::Event& event, StoryLine& line) {
+  const std::uint64_t id = event.kind == sim::Event::Kind::Acted
+                               ? std::max(event.command->request, event.command->reply)
+                               : event.request;
+  if (id == 0) return;
+  const sim::Request& request = world.requests()[static_cast<std::size_t>(id - 1)];
+  const std::string which = which_request(world, request);
+  if (which.empty()) return;
+  const bool is_result = line.topic == Topic::Reply && request.is_read();
+  line.why = line.why.empty() ? which : is_result ? text(which, " ", line.why) : text(line.why, " ", which);
+}
+
 // Sets the fields by which a screen finds the things that the line is about.
 void add_subject(const sim::World& world, const sim::Event& event, StoryLine& line) {
   using Kind = sim::Event::Kind;
@@ -429,6 +471,7 @@ void add_subject(const sim::World& world, const sim::Event& event, StoryLine& li
   line.is_lost_message = event.kind == Kind::Lost && event.loss != sim::LossReason::NetworkFull;
   line.is_violation = event.kind == Kind::Violated;
   line.topic = topic_of(world, event);
+  if (is_cut_short(world, line)) line.topic = Topic::Detail;
   line.index = event.kind == Kind::SnapshotMade || line.topic == Topic::Crash ? event.message_index
                                                                               : event.raft.entry.index;
   line.request = line.topic == Topic::Request ? world.requests().size() : event.request;
@@ -456,6 +499,7 @@ std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
     lines.push_back({event.time_us, world.moments(), node, term_of_line(event), line->what, line->why,
                      rule_of_line(world, event), turns(world, event)});
     add_subject(world, event, lines.back());
+    if (event.kind != sim::Event::Kind::Violated) add_which_request(world, event, lines.back());
   }
   tell_mistakes(world, lines);
   return lines;

@@ -198,22 +198,40 @@ bool has_torn_a_record(const sim::World& world, raft::NodeId node) {
   return sim::has_torn_tail(*world.disk(node));
 }
 
+Told about_crash(const sim::World& world, const sim::Command& command) {
+  const std::string who = world.name(command.node);
+  if (!command.settings.empty())
+    return {text(who, " is shut down to apply its new settings."),
+            "Its memory is lost; unsynced writes survive in the page cache."};
+  if (command.unsynced == member::Unsynced::Torn)
+    return {text(who, " loses power."),
+            has_torn_a_record(world, command.node)
+                ? "It was in the middle of a write, so the last record on its disk is torn."
+                : "If it was writing to its disk, any part of that write may be lost."};
+  if (command.unsynced == member::Unsynced::Kept)
+    return {text(who, "'s process is killed."),
+            "Its memory is lost; unsynced writes survive in the page cache."};
+  return {text(who, " crashes."), "Its memory is lost; only synced writes survive."};
+}
+
 bool may_use_lease(const sim::World& world, const sim::Request& request) {
   return request.is_read() &&
          (request.mode == member::ReadMode::Lease || world.config().of(request.at).lease_reads);
 }
 
 // What the server that is asked will do with the request.
-std::string prospect_of(const sim::World& world, const sim::Request& request) {
+std::string prospect_of(const sim::World& world, const Memory& memory, const sim::Request& request) {
   if (std::string obstacle = obstacle_at(world, request.at, request); !obstacle.empty()) return obstacle;
-  if (!request.is_linearizable()) return "That server answers from its own state, and asks nobody.";
-  const sim::WorldConfig& cluster = world.config();
+  if (!request.is_linearizable())
+    return "That server answers from its own state, and asks nobody. A local read is serializable, not linearizable.";
   const raft::RawNode& core = world.member(request.at).node();
   const std::string who = world.name(request.at);
   if (core.role() != raft::Role::Leader) {
-    const bool asks = request.is_read() && cluster.uses(raft::DialectOption::ForwardRequests);
-    return who + (asks ? " is not the leader, so it needs a leader's commit index first."
-                       : " is not the leader.");
+    if (!request.is_read() || !world.config().uses(raft::DialectOption::ForwardRequests))
+      return who + " is not the leader.";
+    const std::string waits = why_follower_waits(world, request.at, raft::kMaxIndex);
+    return text(who, " is not the leader, so it needs a leader's commit index first.",
+                waits.empty() ? "" : " ", waits);
   }
   if (!request.is_read()) {
     return core.status().lead_transferee == raft::kNone
@@ -223,9 +241,10 @@ std::string prospect_of(const sim::World& world, const sim::Request& request) {
   if (!follows_raft(world)) return "";
   if (core.term_of(core.commit()).term != core.term())
     return who + " has committed nothing in its term, so the read waits for its first commit (§8).";
-  return may_use_lease(world, request)
-             ? ""
-             : "Before a leader answers, a majority must confirm that it still leads.";
+  if (!may_use_lease(world, request))
+    return "Before a leader answers a linearizable read, a majority must confirm that it still leads.";
+  if (!core.has_lease()) return why_no_lease(world, memory, request.at, request);
+  return text("While its lease lasts, ", who, " serves a linearizable read without asking the others.");
 }
 
 Told about_kind(const sim::World& world, const Memory& memory, const sim::Command& command) {
@@ -238,7 +257,7 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
     case Kind::Swap: {
       const sim::Request& request = world.requests().back();
       return {text("A client asks ", world.name(request.at), " to ", request_text(request), "."),
-              prospect_of(world, request)};
+              prospect_of(world, memory, request)};
     }
     case Kind::Load:
       return {
@@ -272,19 +291,11 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
       }
       return {text(who, " will restart with new settings: ", new_settings_in_words(command.settings), "."),
               "A server reads its settings when it starts."};
-    case Kind::Crash:
-      if (!command.settings.empty())
-        return {text(who, " is shut down to apply its new settings."),
-                "Its memory is lost; unsynced writes survive in the page cache."};
-      if (command.unsynced == member::Unsynced::Torn)
-        return {text(who, " loses power."),
-                has_torn_a_record(world, command.node)
-                    ? "It was in the middle of a write, so the last record on its disk is torn."
-                    : "If it was writing to its disk, any part of that write may be lost."};
-      if (command.unsynced == member::Unsynced::Kept)
-        return {text(who, "'s process is killed."),
-                "Its memory is lost; unsynced writes survive in the page cache."};
-      return {text(who, " crashes."), "Its memory is lost; only synced writes survive."};
+    case Kind::Crash: {
+      Told told = about_crash(world, command);
+      told.why += about_unsynced_snapshot(world, memory, command.node);
+      return told;
+    }
     case Kind::Restart:
       return about_restart(world, memory, command);
     case Kind::Cut:

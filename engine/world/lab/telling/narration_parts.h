@@ -49,6 +49,14 @@ std::string why_lost(const sim::World& world, const sim::Event& event);
 const char* about_retry(const sim::Request& request);
 // The result of a read, and how fresh it is.
 Told about_read(const sim::World& world, const sim::Request& read);
+// Says when the request was sent, if it could be mistaken for another one, or if it is a read that a write has
+// overtaken. Otherwise empty.
+std::string which_request(const sim::World& world, const sim::Request& request);
+// Explains why `leader` cannot serve the read from a lease. Empty if it can, or if the read does not ask for that.
+std::string why_no_lease(const sim::World& world, const Memory& memory, raft::NodeId leader,
+                         const sim::Request& read);
+// Explains why a follower cannot serve a read that needs the committed entries through `needed`. Empty if it can.
+std::string why_follower_waits(const sim::World& world, raft::NodeId follower, raft::Index needed);
 // Whether its result lacks a write that was acknowledged before it began.
 bool is_stale(const sim::World& world, const sim::Request& read);
 // "reaches only 2 of 5 voters, and needs 3." Empty if the member does not run, or may reach enough.
@@ -57,6 +65,18 @@ std::string shortfall_of_reach(const sim::World& world, raft::NodeId node);
 std::string obstacle_at(const sim::World& world, raft::NodeId node, const sim::Request& request);
 Told about_snapshot_sent(const sim::World& world, raft::NodeId leader, raft::NodeId peer,
                          raft::Index index);
+// These two describe an event of a member's core.
+Told about_snapshot_restored(const sim::World& world, const Memory& memory, const raft::Event& event);
+Told about_old_snapshot(const sim::World& world, const raft::Event& event);
+// The following three return a sentence with a space before it, or an empty text if they have nothing to say.
+// For a snapshot that is sent while another one is in flight.
+std::string about_other_transfer(const sim::World& world, raft::NodeId leader, raft::NodeId peer);
+// For a member whose log ends at `last`, if only its snapshot has that entry.
+std::string about_compacted_end(const sim::World& world, raft::NodeId node, raft::EntryId last);
+// For a member that has just stopped.
+std::string about_unsynced_snapshot(const sim::World& world, const Memory& memory, raft::NodeId node);
+// Whether the member's disk has made it halt in the last step.
+bool has_just_halted(const sim::World& world, raft::NodeId node);
 // Explains a leadership transfer that no action has asked for. REQUIRES: the event has a transfer_reason.
 std::string why_transfer(const sim::World& world, const sim::Event& event);
 enum class Tense : bool { Present, Past };

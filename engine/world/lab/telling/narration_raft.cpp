@@ -24,6 +24,10 @@ std::string extent_of_log(raft::EntryId last) {
   return last.index.is_zero() ? "is empty" : "ends at " + log_end(last);
 }
 
+std::string past_extent_of_log(raft::EntryId last) {
+  return last.index.is_zero() ? "was empty" : "ended at " + log_end(last);
+}
+
 // "2 of 5, no majority". In a joint configuration, for both halves.
 template <class Among>
 std::string quorum_text(const raft::ConfState& configuration, const Among& among) {
@@ -236,9 +240,8 @@ std::string refusal_for_log(const sim::World& world, const raft::Event& e, bool 
   const bool was_empty = e.entry.index.is_zero();
   const raft::Status candidate = world.member(e.peer).status();
   if (candidate.last_index != e.entry.index || (!was_empty && candidate.last_term != e.entry.term)) {
-    return text(whom, "'s log was out of date when it sent the request: it ",
-                was_empty ? "was empty" : "ended at " + log_end(e.entry), ", ", who, "'s ends at ",
-                log_end(e.last), ".");
+    return text(whom, "'s log was out of date when it sent the request: it ", past_extent_of_log(e.entry),
+                ", ", who, "'s ends at ", log_end(e.last), ".");
   }
   return text(whom, "'s log is ", is_second_reason ? "also " : "", "out of date: it ",
               extent_of_log(e.entry), ", ", who, was_empty ? "'s ends at " : "'s at ", log_end(e.last),
@@ -263,7 +266,9 @@ Line refused_vote(const sim::World& world, const Memory& memory, const sim::Even
   switch (e.refusal) {
     case raft::Refusal::LogBehind: {
       const bool decided = !pre && same_state && is_spent(world, status, e);
-      const std::string logs = refusal_for_log(world, e, decided);
+      const std::string logs = refusal_for_log(world, e, decided) +
+                               about_compacted_end(world, e.peer, e.entry) +
+                               about_compacted_end(world, e.node, e.last);
       return Told{what, decided ? text(refusal_for_another(world, memory, status, e), " ", logs) : logs};
     }
     case raft::Refusal::VotedForAnother:
@@ -488,15 +493,6 @@ std::string why_snapshot(const sim::World& world, const raft::Event& e) {
   return "The entries that the follower needs have been compacted.";
 }
 
-// Not told as an overwritten log: the snapshot replaces all of it.
-std::string about_discarded(const Memory::Discarded& discarded, raft::Index snapshot) {
-  if (discarded.snapshot != snapshot || discarded.last < discarded.first) return "";
-  const bool one = discarded.first == discarded.last;
-  return text("It discards ", one ? "entry " : "entries ", discarded.first,
-              one ? std::string() : text(" to ", discarded.last),
-              " of its own log, which it did not know to be committed.");
-}
-
 // A request to stand for election cannot be taken back.
 bool is_asked_to_stand(const sim::World& world, raft::NodeId leader, raft::NodeId peer) {
   return std::any_of(world.flights().begin(), world.flights().end(), [&](const auto& flight) {
@@ -536,7 +532,9 @@ Told about_truncation(const sim::World& world, const raft::Event& e) {
   return {text(world.name(e.node), "'s log is overwritten from index ", e.entry.index, " on."),
           text("It did not know any of those entries to be committed, and ", world.name(e.peer), ", which ",
                leads ? "leads" : "led", " term ", e.term, ", ", leads ? "has" : "had",
-               " conflicting entries there (§5.3).")};
+               " conflicting entries there (§5.3).",
+               has_just_halted(world, e.node) ? " It halts at once, so its disk may not have this change."
+                                              : "")};
 }
 
 // Other changes of the term are too common to tell. One during a pre-vote surprises, because that starts no term.
@@ -579,7 +577,7 @@ Told about_win(const sim::World& world, const raft::Event& e) {
   }
   return {text(world.name(e.node), " wins term ", e.term, " with ",
                e.voters.size() == 1 ? "the vote" : "votes", " from ", names(world, e.voters), "."),
-          text(why, " The winner's log ", extent_of_log(e.last), ".")};
+          text(why, " The winner's log ", past_extent_of_log(e.last), " at the election.")};
 }
 
 }  // namespace
@@ -589,7 +587,8 @@ Told about_snapshot_sent(const sim::World& world, raft::NodeId leader, raft::Nod
   return {
       text(world.name(leader), " sends ", world.name(peer), " a snapshot through index ", index, "."),
       why_snapshot(world,
-                   {.node = leader, .term = world.member(leader).status().hard_state.term, .peer = peer})};
+                   {.node = leader, .term = world.member(leader).status().hard_state.term, .peer = peer}) +
+          about_other_transfer(world, leader, peer)};
 }
 
 std::string because(raft::Refusal refusal, Tense tense) {
@@ -639,8 +638,7 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
     case RaftKind::MessageIgnored:
       if (e.message_type != raft::MessageType::MsgSnap || e.refusal != raft::Refusal::StaleTerm)
         return std::nullopt;
-      return Told{text(who, " ignores a snapshot from ", world.name(e.peer), "."),
-                  text("It was sent in an earlier term than ", e.term, ".")};
+      return about_old_snapshot(world, e);
     case RaftKind::VoteRefused:
       return refused_vote(world, memory, event);
     case RaftKind::QuorumLost:
@@ -663,12 +661,8 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
       return about_refused_change(world, e);
     case RaftKind::SnapshotSent:
       return about_snapshot_sent(world, e.node, e.peer, e.entry.index);
-    case RaftKind::SnapshotRestored: {
-      const std::string discarded = about_discarded(memory.discarded(e.node), e.entry.index);
-      return Told{text(who, " installs a snapshot through index ", e.entry.index, "."),
-                  text("The snapshot has the result of all those entries, so it replaces them.",
-                       discarded.empty() ? "" : " ", discarded)};
-    }
+    case RaftKind::SnapshotRestored:
+      return about_snapshot_restored(world, memory, e);
     case RaftKind::TransferStarted:
       return Told{text(who, " starts transferring leadership to ", world.name(e.peer), "."),
                   text("It accepts no writes during the transfer. ", world.name(e.peer),

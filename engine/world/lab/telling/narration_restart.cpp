@@ -96,6 +96,23 @@ bool may_have_erased_a_disk(const sim::World& world) {
   return count(Fault::Wiped) + count(Fault::Damaged) + count(Fault::Zeroed) + count(Fault::Misdirected) > 0;
 }
 
+std::string about_recovered_state(const member::Member& member) {
+  const raft::Snapshot& snapshot = *member.storage().snapshot().snapshot;
+  const raft::Index last = member.node().last_index();
+  const std::string term = text("It recovers term ", member.node().term());
+  const std::string log = last.is_zero() ? "an empty log" : text("a log through index ", last);
+  // A snapshot of term 0 only holds the first configuration.
+  if (snapshot.term.is_zero()) return text(term, " and ", log, ".");
+  if (last <= snapshot.index) return text(term, " and a snapshot through index ", snapshot.index, ".");
+  return text(term, ", a snapshot through index ", snapshot.index, " and ", log, ".");
+}
+
+std::string about_lost_snapshot(const Memory& memory, raft::NodeId node) {
+  const raft::Index index = memory.lost_snapshot(node);
+  return index.is_zero() ? ""
+                         : text(" The snapshot through index ", index, " that it had received is lost.");
+}
+
 }  // namespace
 
 std::string lost_while_down(const sim::World& world, const Memory& memory, raft::NodeId node) {
@@ -123,19 +140,17 @@ Told about_restart(const sim::World& world, const Memory& memory, const sim::Com
     return {text(who, " restarts as a new single-server cluster."),
             about_new_cluster(world, memory.saved(command.node), command.node)};
   const std::string lost = lost_while_down(world, memory, command.node);
+  const std::string lost_snapshot = about_lost_snapshot(memory, command.node);
   const bool is_ruled =
       std::any_of(world.mistakes().begin(), world.mistakes().end(),
                   [&](const sim::Mistake& one) { return one.ruling && one.node == command.node; });
   if (member.storage().is_blank() && !is_ruled) {
     const std::string state = "It has no term, no vote and no log.";
     if (!lost.empty() || may_have_erased_a_disk(world))
-      return {text(who, " restarts with an empty disk."), state + lost};
-    return {text(who, " restarts."), "It had not persisted anything yet. " + state};
+      return {text(who, " restarts with an empty disk."), state + lost_snapshot + lost};
+    return {text(who, " restarts."), "It had not persisted anything yet. " + state + lost_snapshot};
   }
-  const raft::Index last = member.node().last_index();
-  const std::string log = last.is_zero() ? "an empty log" : text("a log through index ", last);
-  return {text(who, " restarts."),
-          text("It recovers term ", member.node().term(), " and ", log, ".", lost)};
+  return {text(who, " restarts."), about_recovered_state(member) + lost_snapshot + lost};
 }
 
 }  // namespace raftarium::lab
