@@ -118,6 +118,28 @@ const lab::LogChange* loss_in_crash(const lab::History& history, const lab::Mark
   return nullptr;
 }
 
+// The last index of the newest snapshot that the server had received since its last restart, or 0.
+raft::Index snapshot_received_before(const lab::Timeline& timeline, const lab::Mark& crash) {
+  const lab::Records<lab::LogChange>& changes = timeline.history().log_changes;
+  const auto end = std::partition_point(changes.begin(), changes.end(),
+                                        [&](const lab::LogChange& one) { return one.event < crash.event; });
+  const auto restored =
+      std::find_if(std::make_reverse_iterator(end), changes.rend(), [&](const lab::LogChange& one) {
+        return one.node == crash.node && one.kind == lab::LogChange::Kind::Restored;
+      });
+  if (restored == changes.rend()) return {};
+  const lab::LogChange& change = *restored;
+  const lab::Records<lab::Mark>& marks = timeline.marks();
+  auto mark = std::partition_point(marks.begin(), marks.end(),
+                                   [&](const lab::Mark& one) { return one.event <= change.event; });
+  for (; mark != marks.end() && mark->event < crash.event; ++mark) {
+    if (mark->node == crash.node && mark->command != nullptr &&
+        mark->command->kind == sim::Command::Kind::Restart)
+      return {};
+  }
+  return change.last;
+}
+
 // Plays the crash again, to compare the disk before and after it.
 CrashOutcome outcome_of(const lab::Timeline& timeline, const lab::Mark& crash) {
   using State = StoredEntry::State;
@@ -132,7 +154,8 @@ CrashOutcome outcome_of(const lab::Timeline& timeline, const lab::Mark& crash) {
   const StoredLog left = read_stored_log(*run.world().disk(crash.node), names);
   const lab::LogChange* loss = loss_in_crash(timeline.history(), crash);
   outcome.has_torn_tail = left.has_torn_tail;
-  if (written.snapshot > left.snapshot) outcome.lost_snapshot = written.snapshot;
+  const raft::Index snapshot = std::max(written.snapshot, snapshot_received_before(timeline, crash));
+  if (snapshot > left.snapshot) outcome.lost_snapshot = snapshot;
   for (StoredEntry one : written.entries) {
     const StoredEntry* kept = left.find(one.entry.index);
     one.state = kept != nullptr && kept->entry.term == one.entry.term
@@ -230,7 +253,8 @@ void update_crash(const lab::Timeline& timeline, const Frame& frame, MemberView&
       (loss_in_crash(timeline.history(), *crash) != nullptr ||
        (member.process == Process::Crashed
             ? storage.log->has_torn_tail || storage.log->snapshot < own.snapshot().snapshot->index ||
-                  (!storage.log->is_damaged && storage.log->last.index < own.last_index())
+                  (!storage.log->is_damaged && storage.log->last.index < own.last_index()) ||
+                  storage.log->snapshot < snapshot_received_before(timeline, *crash)
             : own.report().torn.has_value()));
   if (!is_notable) return storage.crash.reset();
   if (storage.crash == nullptr || storage.crash->event != crash->event)

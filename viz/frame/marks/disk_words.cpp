@@ -13,6 +13,7 @@ Words outcome_in_words(const MemberView& member) {
   if (member.storage.crash == nullptr) return {};
   const std::vector<StoredEntry>& entries = member.storage.crash->entries;
   Words words;
+  if (!member.storage.crash->lost_snapshot.is_zero()) words += "the snapshot is lost";
   for (const State state : {State::Kept, State::Torn, State::Lost}) {
     const auto has_it = [&](const StoredEntry& one) { return one.state == state; };
     const auto count = std::count_if(entries.begin(), entries.end(), has_it);

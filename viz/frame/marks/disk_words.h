@@ -6,7 +6,7 @@
 
 namespace raftarium::viz {
 
-// "x=7 is kept, x=8 is torn". Empty if no crash of the server is news, or if it caught no entry.
+// "x=7 is kept, x=8 is torn". Empty if no crash of the server is news, or if it caught no entry or snapshot.
 Words outcome_in_words(const MemberView& member);
 
 }  // namespace raftarium::viz
