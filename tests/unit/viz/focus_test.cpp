@@ -120,11 +120,10 @@ TEST_SUITE("focus") {
 
   TEST_CASE("the summary of a load is still true when the load has ended") {
     WatchedRun run(R"(, {"at": "200ms", "do": "load", "key": "k", "clients": 5, "count": 20})");
-    run.play_until("Clients have sent many requests.");
+    run.play_until("Clients have sent ");
     for (int frame = 0; frame < 30 * 30; ++frame) run.draw();
     const Caption last = caption_for(run.draw(), nullptr, true);
-    EXPECT(kept(last.what + " " + last.why)
-               .starts_with("Clients have sent many requests. 20 sent, 0 waiting."));
+    EXPECT(kept(last.what + " " + last.why).starts_with("Clients have sent 20 requests. 0 waiting."));
   }
 
   TEST_CASE("an isolated server starts about one election a second, and the caption has its term") {

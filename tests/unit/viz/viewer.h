@@ -92,6 +92,10 @@ inline const std::vector<CaptionClaim> kCaptionClaims{
      [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).status.last_index.is_zero(); }},
     {"S# restarts. It recovers term # and a log through index #",
      [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).status.last_index.value() == n[2]; }},
+    {"S# restarts. It recovers term # and a snapshot through index #",
+     [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).status.last_index.value() == n[2]; }},
+    {"S# restarts. It recovers term #, a snapshot through index # and a log through index #",
+     [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).status.last_index.value() == n[3]; }},
     {"S# restarts",
      [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).process == Process::Running; }},
     {"# waiting", [](const Frame& f, ClaimNumbers n) { return count_waiting(f) == n[0]; }},
@@ -108,6 +112,7 @@ inline std::string gist_of_caption(std::string text) {
   for (const char* list : {" overwritten on ", "The log from index "}) {
     if (text.find(list) != std::string::npos) return "overwritten";
   }
+  if (text.starts_with("Clients have sent ")) return "load";
   if (text.find(" keep") != std::string::npos)
     return text.substr(text.find(' ', text.find(" keep") + 1), 12);
   std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });

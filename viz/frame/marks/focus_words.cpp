@@ -130,8 +130,8 @@ Caption caption_of_load(const Frame& frame) {
   const auto stale = std::count_if(frame.requests.begin(), frame.requests.end(),
                                    [](const RequestView& one) { return one.stale; });
   const std::size_t waiting = count_waiting(frame);
-  Words why = digits(frame.requests.empty() ? 0 : frame.requests.back().id) + " sent, " + digits(waiting) +
-              (waiting == kRequestsShown ? " or more waiting. " : " waiting. ");
+  const std::uint64_t sent = frame.requests.empty() ? 0 : frame.requests.back().id;
+  Words why = digits(waiting) + (waiting == kRequestsShown ? " or more waiting. " : " waiting. ");
   const MemberView* leader = current_leader(frame);
   if (stale > 0) {
     why += "Stale reads among the last " + digits(frame.requests.size()) + ": " + digits(stale) + ".";
@@ -145,7 +145,7 @@ Caption caption_of_load(const Frame& frame) {
            ".";
   }
   // It stays until something else happens, so it must hold after the last request too.
-  return {"Clients have sent many requests.", why};
+  return {"Clients have sent " + digits(sent) + (sent == 1 ? " request." : " requests."), why};
 }
 
 Words terms_since(const Focus& focus, const Frame& frame, const ServerSet& servers) {
