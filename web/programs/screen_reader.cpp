@@ -30,7 +30,8 @@ std::string ScreenReader::news(const viz::Frame& frame, const std::string& notic
     title_ = frame.scenario_title;
     branch_ = frame.branch;
     event_ = 0;
-    add(news, title_ + ". " + frame.scenario_description);
+    const bool is_closed = title_.ends_with('?') || title_.ends_with('!') || title_.ends_with('.');
+    add(news, title_ + (is_closed ? " " : ". ") + frame.scenario_description);
   }
   if (frame.event == event_ && frame.branch == branch_) return news;
   if (frame.event < event_ || frame.branch != branch_) {
