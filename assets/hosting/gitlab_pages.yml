@@ -4,6 +4,7 @@ pages:
   image: debian:12
   script:
     - ./raftarium web --release public --previous "$CI_PAGES_URL"
+  pages: true
   resource_group: pages  # one run at a time, so that --previous finds what the run before has published
   artifacts:
     paths: [public]

@@ -1,8 +1,8 @@
 // Device pixels per CSS pixel of a canvas.
 
 /**
- * WebKit leaves the page's zoom out of devicePixelRatio (its bug 124862). But it widens a thin rule to one device
- * pixel, so the style sheets give `element` such a rule, which draws nothing.
+ * Older WebKit leaves the page's zoom out of devicePixelRatio (its bug 124862). But it widens a thin rule to one
+ * device pixel, so the style sheets give `element` such a rule, which draws nothing.
  * @param {Element} element
  */
 export function pixelRatio(element) {
