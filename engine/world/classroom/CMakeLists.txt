@@ -31,8 +31,8 @@ raftarium_module(
     game/shortcuts.cpp game/turn.cpp game/turn_prompts.cpp game/turn_rules.cpp
     lessons/goal_fields.cpp lessons/lesson.cpp lessons/lesson_check.cpp lessons/lesson_fields.cpp
     lessons/lesson_source.cpp lessons/lesson_text.cpp
-    open_board/board.cpp open_board/moves.cpp open_board/outlook.cpp open_board/puzzle.cpp open_board/puzzle_check.cpp
-    open_board/puzzle_words.cpp
+    open_board/aftermath.cpp open_board/board.cpp open_board/moves.cpp open_board/outlook.cpp open_board/puzzle.cpp
+    open_board/puzzle_check.cpp open_board/puzzle_words.cpp
     quiz/questions.cpp quiz/questions_clients.cpp quiz/questions_elections.cpp quiz/questions_logs.cpp quiz/trial.cpp
     submissions/assigned_rounds.cpp submissions/submission.cpp submissions/task_set.cpp
   HEADERS
@@ -43,7 +43,8 @@ raftarium_module(
     exercises/exercise.h exercises/fairness.h exercises/generated_case.h exercises/repair.h
     game/game.h game/level.h game/mistakes.h game/shortcuts.h game/turn.h
     lessons/goals.h lessons/lesson.h lessons/lesson_check.h lessons/lesson_fields.h
-    open_board/board.h open_board/moves.h open_board/outlook.h open_board/puzzle.h open_board/puzzle_words.h
+    open_board/aftermath.h open_board/board.h open_board/moves.h open_board/outlook.h open_board/puzzle.h
+    open_board/puzzle_words.h
     quiz/questions.h quiz/trial.h
     submissions/assigned_rounds.h submissions/submission.h submissions/task_set.h
   DEPENDS tables lab sim member raft kv base exercises former_exercises former_lessons former_scenarios scenarios

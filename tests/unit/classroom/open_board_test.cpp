@@ -1,5 +1,6 @@
 // The open board of Invent Raft. RAFTARIUM_TRACE=1 prints each switch's attack with its captions.
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <random>
@@ -29,6 +30,15 @@ Attack on_board(const std::string& moves, const std::string& off = "") {
   const auto position =
       position_in_link(open_board(), {"moves=" + moves + (off.empty() ? "" : "&off=" + off), {}});
   return *play_answer(open_board(), position.value()).value().attack;
+}
+
+bool has_caption(const Attack& attack, const std::string& beginning) {
+  return std::any_of(attack.variant.steps.begin(), attack.variant.steps.end(),
+                     [&](const lab::AnswerStep& step) { return step.says.starts_with(beginning); });
+}
+
+bool shows_harm(const sim::World& world) {
+  return lost_write(world) != nullptr || write_that_read_missed(world) != nullptr;
 }
 
 // Repairs the cluster, and lets only this server's election take place, in a term above all others.
@@ -94,6 +104,7 @@ TEST_SUITE("the open board") {
       const Attack broken = play_attack(open_board(), one.attack, i).value();
       const Attack whole = play_attack(open_board(), one.attack).value();
       EXPECT((broken.wins && broken.moves == one.attack));
+      EXPECT(shows_harm(world_after(broken)));
       EXPECT((!whole.wins && world_after(whole).violations().empty()));
       if (std::getenv("RAFTARIUM_TRACE") == nullptr) continue;
       for (const Attack* attack : {&broken, &whole}) {
@@ -101,6 +112,7 @@ TEST_SUITE("the open board") {
         for (const lab::AnswerStep& step : attack->variant.steps)
           std::printf("    %s\n", step.says.c_str());
       }
+      std::printf("    %s\n", effect_of_rule(broken, whole).c_str());
     }
   }
 
@@ -120,6 +132,7 @@ TEST_SUITE("the open board") {
           losers += prospect.could_win ? 0 : 1;
         }
         threats += outlook.threat() != nullptr ? 1 : 0;
+        if (attack.wins && write_that_leader_lacks(world) != nullptr) EXPECT(shows_harm(world));
         if (!off) EXPECT((!attack.wins && outlook.threat() == nullptr));
       });
     }
@@ -154,14 +167,51 @@ TEST_SUITE("the open board") {
   TEST_CASE("a win names the write, and later moves are dropped") {
     const Attack attack = on_board("isolate.S1-put.S1-timeout.S2-crash.S3", "invent-commit");
     EXPECT(attack.moves.size() == 3);
-    EXPECT(attack.variant.steps.back().says ==
-           "S2 now leads without x = 1, although a client was told that it is saved.");
+    EXPECT(has_caption(attack, "S2 now leads without x = 1, although a client was told that it is saved."));
   }
 
   TEST_CASE("a win is played on if a repaired cluster and one more write erase the last copy") {
     const Attack attack = on_board("isolate.S3-put.S1-crash.S1-heal.S3-timeout.S3", "invent-better-log");
     EXPECT(attack.variant.steps.back().says ==
            "A client was told that x = 1 is saved, and now no server has it.");
+  }
+
+  TEST_CASE("a win is played on to a read if a server holds on to the write") {
+    const Attack attack = on_board("drop.S1.S3-put.S1-timeout.S3", "invent-better-log");
+    EXPECT(has_caption(attack, "S2 replaces x = 1 with y = 2."));
+    EXPECT(
+        attack.variant.steps.back().says ==
+        "A client was told that x = 1 is saved. Now it reads x from the leader, S3, and is told that there is no x.");
+    const sim::World world = world_after(attack);
+    const sim::Request& read = world.requests()[world.requests().size() - 1];
+    EXPECT((read.is_read() && read.mode == member::ReadMode::Linearizable && !read.found));
+  }
+
+  TEST_CASE("a crash says what becomes of the log, and lights the rule that keeps it") {
+    const Attack kept = on_board("put.S1-crash.S2");
+    EXPECT(kept.variant.steps.back().says == "S2 crashes, but its log is on its disk.");
+    EXPECT(kept.variant.steps.back().details.has(lab::StageDetail::Disks));
+    EXPECT(kept.run.ends.back().rules.has(lab::SheetRule::Restart));
+    EXPECT_FALSE(
+        on_board("put.S1-crash.S2-put.S1").variant.steps.back().details.has(lab::StageDetail::Disks));
+    const Attack lost = on_board("put.S1-crash.S2", "invent-disk");
+    EXPECT(lost.variant.steps.back().says == "S2 crashes, and loses what was only in its memory.");
+    EXPECT_FALSE(lost.run.ends.back().rules.has(lab::SheetRule::Restart));
+  }
+
+  TEST_CASE("a link names the rule that is on again, which counts only if the moves win without it") {
+    const auto played = [](const std::string& query) {
+      return play_answer(open_board(), position_in_link(open_board(), {query, {}}).value()).value();
+    };
+    const std::string moves = "&moves=isolate.S1-put.S1-timeout.S3";
+    const PlayedAnswer right = played("on=invent-commit" + moves);
+    EXPECT(right.rule_effect == "It first changes move 2. No client was told that x = 1 is saved.");
+    EXPECT(to_link(open_board(), right.position) == "&on=invent-commit" + moves);
+    EXPECT_FALSE(played("on=invent-disk" + moves).position.on.has_value());
+    EXPECT(played("on=invent-better-log&moves=drop.S1.S3-put.S1-timeout.S3")
+               .rule_effect.ends_with("Every server that could win an election has x = 1."));
+    for (const char* query : {"on=invent-disk", "on=invent-disk&off=invent-commit", "on=x&moves="})
+      EXPECT(position_in_link(open_board(), {query, {}}).error().message.starts_with("link: on: expected"));
   }
 
   TEST_CASE("a drop loses the messages of the next write only, and each write has its own key") {

@@ -50,6 +50,19 @@ base::Status read_choice_in_link(const lab::AnswerRunSpec& run, const lab::LinkP
   return {};
 }
 
+base::Status read_switch_in_link(const lab::Puzzle& puzzle, const lab::LinkParts& link, const char* name,
+                                 std::optional<std::size_t>& index) {
+  if (!link.has(name)) return {};
+  std::vector<std::string> rounds;
+  for (const lab::BoardSwitch& one : puzzle.switches) {
+    if (one.round == link.value(name)) index = rounds.size();
+    rounds.push_back(one.round);
+  }
+  if (rounds.empty()) return base::Error{base::text("link: ", name, ": this turn has no switches")};
+  if (!index) return wrong_value(name, "one of " + base::listed(rounds, "or"), link.value(name));
+  return {};
+}
+
 base::Status read_puzzle_in_link(const lab::Puzzle& puzzle, const lab::LinkParts& link,
                                  AnswerPosition& position) {
   const std::size_t most = puzzle.is_open() ? kMaxMovesOnOpenBoard : lab::Puzzle::kMaxMoves;
@@ -61,15 +74,10 @@ base::Status read_puzzle_in_link(const lab::Puzzle& puzzle, const lab::LinkParts
       return base::Error{base::text("link: moves: expected up to ", base::grouped(most), " moves, got ",
                                     base::grouped(position.moves->size()))};
   }
-  if (link.has("off")) {
-    std::vector<std::string> rounds;
-    for (const lab::BoardSwitch& one : puzzle.switches) {
-      if (one.round == link.value("off")) position.off = rounds.size();
-      rounds.push_back(one.round);
-    }
-    if (rounds.empty()) return base::Error{"link: off: this turn has no switches"};
-    if (!position.off) return wrong_value("off", "one of " + base::listed(rounds, "or"), link.value("off"));
-  }
+  if (base::Status read = read_switch_in_link(puzzle, link, "off", position.off); !read) return read;
+  if (base::Status read = read_switch_in_link(puzzle, link, "on", position.on); !read) return read;
+  if (position.on && (position.off || !position.moves))
+    return base::Error{R"(link: on: expected "moves", and no "off")"};
   const auto friends = lab::moves_in_challenge(link.value("challenge"));
   if (!friends || friends->size() > most)
     return base::Error{"link: challenge: the attack in it is damaged; ask for the whole link"};
@@ -95,7 +103,7 @@ base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const l
   std::optional<std::size_t> variant;
   base::Status read = read_ordinal(link, "position", run.variants.size(), variant);
   AnswerPosition position{variant.value_or(link.has("without") ? variant_without_rule(run) : run.usual)};
-  for (const char* name : {"moves", "challenge", "solver", "hint", "off"}) {
+  for (const char* name : {"moves", "challenge", "solver", "hint", "off", "on"}) {
     if (link.has(name) && !run.puzzle)
       return base::Error{base::text("link: ", name, ": this answer has no turn")};
   }
@@ -126,6 +134,7 @@ std::string to_link(const lab::Answer& answer, const AnswerPosition& position) {
                            position.step.value_or(0) + 1 >= run.puzzle->setup.steps.size();
   if (position.step && !is_at_moves) link += base::text("&step=", *position.step + 1);
   if (position.moves && position.off) link += "&off=" + run.puzzle->switches.at(*position.off).round;
+  if (position.moves && position.on) link += "&on=" + run.puzzle->switches.at(*position.on).round;
   if (position.moves) link += "&moves=" + lab::to_link(*position.moves);
   if (position.moves && !position.friends_moves.empty())
     link += "&challenge=" + lab::to_challenge(position.friends_moves);

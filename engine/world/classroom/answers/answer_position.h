@@ -37,6 +37,7 @@ struct AnswerPosition {
 
   // Only on the open board. "&off=invent-disk": the index of the switch.
   std::optional<std::size_t> off{};
+  std::optional<std::size_t> on{};  // "&on=invent-disk": the moves have won while this one was off
 
   friend bool operator==(const AnswerPosition&, const AnswerPosition&) = default;
 };

@@ -20,6 +20,16 @@ lab::Resumable<> meet_attack_with_repair(const lab::Answer& answer, const lab::M
         std::move(defence.variant);
 }
 
+// A link may name a rule without which these moves do not win.
+lab::Resumable<> compare_with_rule_off(const lab::Answer& answer, PlayedAnswer& played) {
+  const std::optional<std::size_t> on = std::exchange(played.position.on, std::nullopt);
+  if (!on || !played.attack || played.attack->wins) co_return;
+  const auto broken = co_await play_attack_in_parts(answer, played.attack->moves, on);
+  if (!broken || !broken->wins) co_return;
+  played.position.on = on;
+  played.rule_effect = effect_of_rule(*broken, *played.attack);
+}
+
 }  // namespace
 
 std::vector<PlayedAnswer::Option> PlayedAnswer::options() const {
@@ -92,6 +102,7 @@ lab::Resumable<base::Result<PlayedAnswer>> play_answer_in_parts(const lab::Answe
         base::text("link: step: expected 1 to ", run->ends.size(), ", got ", *position.step + 1)};
   PlayedAnswer played{std::move(position), std::move(spec), std::move(*run), std::move(attack)};
   played.check_invariants();
+  co_await compare_with_rule_off(answer, played);
   co_return std::move(played);
 }
 

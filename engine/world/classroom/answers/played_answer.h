@@ -30,6 +30,7 @@ struct PlayedAnswer {
   std::shared_ptr<const lab::AnswerRunSpec> spec;
   AnswerRun run;                   // of the position's variant
   std::optional<Attack> attack{};  // of the position's moves; at a puzzle's opening, it has none yet
+  std::string rule_effect{};       // of `position.on`: see effect_of_rule()
 
   AnswerStop stop() const { return {position.variant, position.step.value_or(0)}; }
   const lab::AnswerVariant& variant() const { return spec->variants[position.variant]; }

@@ -128,6 +128,23 @@ std::string key_of_own_attack(const lab::Answer& round) { return "attack:" + rou
 std::string key_of_broken_rule(const lab::BoardSwitch& rule) { return "broken:" + rule.round; }
 std::string key_of_first_try(const lab::Answer& round) { return "first-try:" + round.id; }
 
+std::optional<std::size_t> next_switch(const lab::Puzzle& board, const std::vector<std::string>& finished,
+                                       std::optional<std::size_t> after) {
+  for (std::size_t i = 0; i < board.switches.size(); ++i) {
+    const std::size_t index = (after ? *after + 1 + i : i) % board.switches.size();
+    const std::string key = key_of_broken_rule(board.switches[index]);
+    if (index != after && std::count(finished.begin(), finished.end(), key) == 0) return index;
+  }
+  return std::nullopt;
+}
+
+std::string name_of_rule(const lab::Chapter& chapter, const lab::BoardSwitch& rule) {
+  for (const lab::Answer& round : chapter.answers) {
+    if (round.id == rule.round && round.run) return "“" + round.run->right_option()->summary + "”";
+  }
+  return {};
+}
+
 bool has_played_story(const std::vector<std::string>& finished) {
   const std::vector<lab::Answer>& all = invent_raft().answers;
   return std::any_of(all.begin(), all.end(), [&](const lab::Answer& one) {

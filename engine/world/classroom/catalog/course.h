@@ -42,6 +42,12 @@ const lab::Answer* ending_of(const lab::Chapter& chapter);
 std::string key_of_own_attack(const lab::Answer& round);
 std::string key_of_first_try(const lab::Answer& round);
 std::string key_of_broken_rule(const lab::BoardSwitch& rule);  // the same for an attack on the open board
+// The first switch of an open board whose rule the reader has not broken, going round from the one after `after`.
+// Returns nullopt if there is no other.
+std::optional<std::size_t> next_switch(const lab::Puzzle& board, const std::vector<std::string>& finished,
+                                       std::optional<std::size_t> after = {});
+// Its line on the sheet, in quotation marks.
+std::string name_of_rule(const lab::Chapter& chapter, const lab::BoardSwitch& rule);
 // Whether any round of Invent Raft is among these keys.
 bool has_played_story(const std::vector<std::string>& finished);
 // For a link: a 1 or a 0 for each key of the three kinds above, in the order of the chapter.

@@ -168,6 +168,28 @@ lab::Resumable<> Board::make_in_parts(lab::Move move, ConsequenceTeller* teller)
     co_yield play_until(until_us, teller);
 }
 
+// Also ends the drops. Servers whose logs are damaged may exchange rejections for ever, so a won board has a limit too.
+lab::Resumable<> Board::deliver_all(ConsequenceTeller* teller) {
+  constexpr std::uint64_t kMaxEventsAfterWin = 2000;
+  const std::uint64_t most = events() + kMaxEventsAfterWin;
+  for (sim::TimeUs quiet_us = world().now_us() + puzzle_->wait_us;
+       world().now_us() < quiet_us && !is_too_long() && (!has_won_ || events() < most);) {
+    if (!world().flights().empty()) quiet_us = world().now_us() + puzzle_->wait_us;
+    co_yield play_until(quiet_us, teller);
+  }
+  std::erase_if(faults_, [](const lab::Move& fault) { return fault.action == Action::Drop; });
+  carry_out(commands_for_faults());
+}
+
+lab::Resumable<> Board::read_in_parts(std::string key, raft::NodeId through, ConsequenceTeller* teller) {
+  run_.run_until(world().now_us() + kMoveOffsetUs, {});
+  sim::Command read = act(Action::Read, through);
+  read.key = key;
+  carry_out(std::vector(1, read));
+  if (teller != nullptr) teller->tell_read(key, through, world());
+  co_await deliver_all(teller);
+}
+
 // All messages arrive before the next move, so a drop waits for the next move that sends any. A move may have been made
 // under other rules, and then it may have no effect.
 lab::Resumable<> Board::make_on_open_board(const lab::Move& move, ConsequenceTeller* teller) {
@@ -181,15 +203,7 @@ lab::Resumable<> Board::make_on_open_board(const lab::Move& move, ConsequenceTel
   if (is_of_network && move.action != Action::Heal) faults_.push_back(move);
   carry_out(is_of_network ? commands_for_faults() : commands_of(move));
   if (teller != nullptr) teller->tell_move(move, world());
-  if (move.action == Action::Put || move.action == Action::Timeout) {
-    for (sim::TimeUs quiet_us = world().now_us() + puzzle_->wait_us;
-         world().now_us() < quiet_us && !is_too_long();) {
-      if (!world().flights().empty()) quiet_us = world().now_us() + puzzle_->wait_us;
-      co_yield play_until(quiet_us, teller);
-    }
-    std::erase_if(faults_, [](const lab::Move& fault) { return fault.action == Action::Drop; });
-    carry_out(commands_for_faults());
-  }
+  if (move.action == Action::Put || move.action == Action::Timeout) co_await deliver_all(teller);
   has_won_ = !world().violations().empty() || lost_write(world()) != nullptr;
   co_yield world().requests().size() / 2;  // the search for a lost write takes as long as that many events
 }

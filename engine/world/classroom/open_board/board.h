@@ -32,6 +32,10 @@ class Board {
   // Makes the move, and plays what follows. `teller` may be null.
   lab::Resumable<> make_in_parts(lab::Move move, ConsequenceTeller* teller = nullptr);
   void make(const lab::Move& move) { make_in_parts(move).finish(); }
+  // On the open board, a client reads the key at this server. That is not a move. `teller` may be null.
+  lab::Resumable<> read_in_parts(std::string key, raft::NodeId through,
+                                 ConsequenceTeller* teller = nullptr);
+  bool leads(raft::NodeId id) const;
 
  private:
   Board(const lab::Puzzle& puzzle, const lab::Scenario& scenario);
@@ -39,7 +43,6 @@ class Board {
   bool is_cut(raft::NodeId from, raft::NodeId to) const { return world().network().link(from, to).cut; }
   bool is_isolated(raft::NodeId id) const;
   bool runs(raft::NodeId id) const { return world().process(id) == sim::ProcessState::Running; }
-  bool leads(raft::NodeId id) const;
   // What follows the name of the move's server in the reason, or null if the move makes sense.
   const char* obstacle_to(const lab::Move& move) const;
   bool is_in_force(const lab::Move& fault) const;
@@ -48,6 +51,7 @@ class Board {
   sim::Command next_write(raft::NodeId through) const;
   void carry_out(const std::vector<sim::Command>& commands);
   std::uint64_t play_until(sim::TimeUs time_us, ConsequenceTeller* teller);
+  lab::Resumable<> deliver_all(ConsequenceTeller* teller);
   lab::Resumable<> make_on_open_board(const lab::Move& move, ConsequenceTeller* teller);
 
   const lab::Puzzle* puzzle_;

@@ -100,7 +100,8 @@ Outlook outlook_of(const sim::World& world) {
   const std::vector<raft::NodeId> all = world.members();
   const std::vector<const sim::Request*> writes = confirmed_writes(world);
   const std::size_t needed = lab::quorum_for(raft::Condition::WinsElection, world.config(), all.size());
-  Outlook outlook{writes.empty() ? "" : in_short(*writes.back()), {}};
+  Outlook outlook;
+  if (!writes.empty()) outlook = {in_short(*writes.back()), {}, writes.back()->effect_index()};
   for (const raft::NodeId id : all) {
     Prospect& one = outlook.servers.emplace_back(Prospect{id});
     const member::Member& member = world.member(id);
@@ -126,6 +127,7 @@ Outlook outlook_of(const sim::World& world) {
     });
     one.lacks_confirmed = lacking != writes.end();
     one.lacks = one.lacks_confirmed ? in_short(**lacking) : first_committed_without(world, id);
+    if (one.lacks_confirmed && outlook.threat() == &one) outlook.at_stake = (*lacking)->effect_index();
   }
   return outlook;
 }
@@ -146,10 +148,33 @@ const sim::Request* write_that_leader_lacks(const sim::World& world) {
   return nullptr;
 }
 
+const sim::Request* write_that_read_missed(const sim::World& world) {
+  if (world.requests().empty()) return nullptr;
+  const sim::Request& read = world.requests()[world.requests().size() - 1];
+  if (!read.is_read() || read.state != sim::RequestState::Committed || read.found) return nullptr;
+  const sim::Request* newest = nullptr;
+  for (const sim::Request* write : confirmed_writes(world)) {
+    if (write->key() == read.key() && write->done_us <= read.sent_us) newest = write;
+  }
+  return newest != nullptr && newest->kind == sim::Request::Kind::Put ? newest : nullptr;
+}
+
+const sim::Request* harmed_write(const sim::World& world) {
+  const sim::Request* write = lost_write(world);
+  if (write != nullptr || world.violations().empty()) return write;
+  write = write_that_read_missed(world);
+  return write != nullptr ? write : write_that_leader_lacks(world);
+}
+
 std::string harm_in_words(const sim::World& world) {
   if (const sim::Request* write = lost_write(world))
     return base::text("A client was told that ", assignment_in_words(*write),
                       " is saved, and now no server has it.");
+  if (const sim::Request* write = write_that_read_missed(world))
+    return base::text("A client was told that ", assignment_in_words(*write), " is saved. Now it reads ",
+                      write->key(), " from the leader, ",
+                      world.name(world.requests()[world.requests().size() - 1].answered_by),
+                      ", and is told that there is no ", write->key(), '.');
   const sim::Violation& violation = world.violations().front();
   if (const sim::Request* write = write_that_leader_lacks(world))
     return base::text(world.name(world.leader()), " now leads without ", assignment_in_words(*write),

@@ -28,6 +28,7 @@ struct Prospect {
 struct Outlook {
   std::string confirmed;  // the newest write that a client was told is saved, as "y=2"; empty: none
   std::vector<Prospect> servers;
+  raft::Index at_stake{};  // of the confirmed write that a threat lacks, or else of `confirmed`; 0: none
 
   // The first server that could win without a committed write, or null.
   const Prospect* threat() const;
@@ -39,6 +40,10 @@ Outlook outlook_of(const sim::World& world);
 const sim::Request* lost_write(const sim::World& world);
 // The first confirmed write that the newest leader does not have, or null.
 const sim::Request* write_that_leader_lacks(const sim::World& world);
+// The confirmed write whose key the last request, a read, has not found. Null for any other last request.
+const sim::Request* write_that_read_missed(const sim::World& world);
+// A write that is lost, or else, once a safety check has failed, one that a read missed or the leader lacks; or null.
+const sim::Request* harmed_write(const sim::World& world);
 // What is broken, in the words of the story. REQUIRES: a write is lost, or the world has a violation.
 std::string harm_in_words(const sim::World& world);
 

@@ -4,13 +4,11 @@
 #include <utility>
 
 #include "base/text.h"
-#include "classroom/open_board/board.h"
+#include "classroom/open_board/aftermath.h"
 #include "classroom/open_board/outlook.h"
 
 namespace raftarium::classroom {
 namespace {
-
-using Action = sim::Command::Kind;
 
 // In a cluster without a leader, a move is followed by one election after another.
 constexpr std::size_t kMaxCaptionsOfMove = 12;
@@ -92,38 +90,21 @@ lab::AnswerVariant repaired(const lab::Answer& answer, const Position& position)
   return variant;
 }
 
-// A safety check fails as soon as the wrong server leads, but the harm is plain only once a confirmed write is gone.
-// Returns the moves that bring that about, or none if it takes more than a repaired cluster and one write.
-lab::Resumable<lab::Moves> moves_to_loss(Board board) {
-  const std::size_t made = board.moves().size();
-  const raft::NodeId leader = board.world().leader();
-  lab::Moves wanted;
-  for (const raft::NodeId id : board.world().members())
-    wanted.insert(wanted.end(), {{Action::Restart, id}, {Action::Heal, id}});
-  if (leader != raft::kNone) wanted.push_back({Action::Put, leader});
-  for (const lab::Move& move : wanted) {
-    if (lost_write(board.world()) == nullptr && board.makes_sense(move)) co_await board.make_in_parts(move);
-  }
-  if (lost_write(board.world()) == nullptr) co_return lab::Moves();
-  co_return lab::Moves(board.moves().begin() + static_cast<std::ptrdiff_t>(made), board.moves().end());
-}
-
+// REQUIRES: the attack has a move.
 void add_step(Attack& attack, Consequence told) {
+  lab::StageDetails details = attack.variant.steps[attack.first_steps.front() - 1].details;
+  if (told.shows_disk) details.add(lab::StageDetail::Disks);
   attack.run.ends.push_back({told.time_us, std::nullopt, told.rules});
   attack.variant.steps.push_back({.says = std::move(told.says),
                                   .points = std::move(told.points),
                                   .shows_decision = false,
-                                  .details = attack.variant.steps.back().details});
+                                  .details = details});
 }
 
 // Returns the caption that stays until the next move: the last one, with all rules that have acted, and after the loss
 // of entries if there was one.
-lab::Resumable<Consequence> add_consequences(Attack& attack, Board& board, const lab::Move& move,
-                                             bool is_open) {
-  ConsequenceTeller teller(board.world(), attack.variant.hidden, is_open);
-  co_await board.make_in_parts(move, &teller);
-  std::vector<Consequence> told = teller.told();
-  Consequence summary{board.world().now_us(), {}, {}};
+Consequence add_captions(Attack& attack, std::vector<Consequence> told, sim::TimeUs end_us) {
+  Consequence summary{end_us, {}, {}};
   for (const Consequence& one : told) {
     summary.rules.bits |= one.rules.bits;
     if (!one.erasure.empty()) summary.says = &one == &told.back() ? "" : one.erasure + ' ';
@@ -134,7 +115,77 @@ lab::Resumable<Consequence> add_consequences(Attack& attack, Board& board, const
   }
   summary.says += told.back().says;
   for (Consequence& one : told) add_step(attack, std::move(one));
-  co_return std::move(summary);
+  return summary;
+}
+
+lab::Resumable<Consequence> add_consequences(Attack& attack, Board& board, const lab::Move& move,
+                                             bool is_open) {
+  ConsequenceTeller teller(board.world(), attack.variant.hidden, is_open);
+  co_await board.make_in_parts(move, &teller);
+  co_return add_captions(attack, teller.told(), board.world().now_us());
+}
+
+// The steps from a win on the open board to its harm.
+lab::Resumable<> add_aftermath(Attack& attack, Board& board) {
+  const Aftermath aftermath = co_await find_aftermath(board);
+  if (!aftermath.empty())
+    add_step(attack, {board.world().now_us(), harm_in_words(board.world()) + " See where that leads.", {}});
+  for (const lab::Move& move : aftermath.moves) co_await add_consequences(attack, board, move, true);
+  if (!aftermath.key.empty()) {
+    ConsequenceTeller teller(board.world(), attack.variant.hidden, true);
+    co_await board.read_in_parts(aftermath.key, aftermath.reader, &teller);
+    add_captions(attack, teller.told(), board.world().now_us());
+  }
+  add_step(attack, {board.world().now_us(), harm_in_words(board.world()), {}});
+}
+
+// Whether the last move has taken no time. Its only caption then stays, so that the next move need not wait for it.
+bool is_instant(const Attack& attack, const Board& board) {
+  return attack.first_steps.back() + 1 == attack.run.ends.size() &&
+         attack.run.ends.back().time_us == board.world().now_us();
+}
+
+std::vector<std::string> captions_of_move(const Attack& attack, std::size_t move) {
+  const std::vector<lab::AnswerStep>& steps = attack.variant.steps;
+  const std::size_t end =
+      move + 1 < attack.first_steps.size() ? attack.first_steps[move + 1] : steps.size();
+  std::vector<std::string> captions;
+  for (std::size_t i = attack.first_steps[move]; i < end; ++i) captions.push_back(steps[i].says);
+  return captions;
+}
+
+// The first of `captions` that `others` lacks, or empty.
+std::string first_new(const std::vector<std::string>& captions, const std::vector<std::string>& others) {
+  const auto found = std::find_if(captions.begin(), captions.end(), [&](const std::string& one) {
+    return std::find(others.begin(), others.end(), one) == others.end();
+  });
+  return found == captions.end() ? "" : *found;
+}
+
+std::string first_difference(const Attack& broken, const Attack& whole) {
+  for (std::size_t move = 0; move < std::min(broken.moves.size(), whole.moves.size()); ++move) {
+    const std::vector<std::string> before = captions_of_move(broken, move);
+    const std::vector<std::string> now = captions_of_move(whole, move);
+    if (const std::string added = first_new(now, before); !added.empty())
+      return base::text("It first changes move ", move + 1, ": ", added);
+    // The winning move always has more captions, which tell of the harm.
+    if (move + 1 < broken.moves.size() && !first_new(before, now).empty())
+      return base::text("It first changes move ", move + 1, '.');
+  }
+  return {};
+}
+
+// What has become of a write that was harmed in another run.
+std::string fate_of(const sim::Request& harmed, const sim::World& world) {
+  bool is_confirmed = false;
+  for (std::size_t i = 0; i < world.requests().size(); ++i) {
+    const sim::Request& request = world.requests()[i];
+    is_confirmed = is_confirmed || (request.state == sim::RequestState::Committed && !request.is_read() &&
+                                    assignment_in_words(request) == assignment_in_words(harmed));
+  }
+  if (!is_confirmed) return "No client was told that " + assignment_in_words(harmed) + " is saved.";
+  if (outlook_of(world).threat() != nullptr) return {};
+  return "Every server that could win an election has " + assignment_in_words(harmed) + '.';
 }
 
 lab::Resumable<base::Result<Attack>> attack_without_moves(const lab::Answer& answer,
@@ -191,15 +242,10 @@ lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& ans
     attack.first_steps.push_back(steps.size());
     Consequence summary = co_await add_consequences(attack, board, move, puzzle.is_open());
     if (board.has_won() && puzzle.is_open()) {
-      const std::size_t first = steps.size();
-      const lab::Moves to_loss = co_await moves_to_loss(board);
-      for (const lab::Move& more : to_loss) co_await add_consequences(attack, board, more, true);
-      if (steps.size() > first)
-        steps[first].says.insert(0, "A safety check has failed. See where that leads: ");
-      add_step(attack, {board.world().now_us(), harm_in_words(board.world()), {}});
+      co_await add_aftermath(attack, board);
     } else if (puzzle.goal && board.has_won()) {
       add_step(attack, {board.world().now_us(), puzzle.goal->says, steps.back().points});
-    } else if (!board.possible_moves().empty()) {
+    } else if (!board.possible_moves().empty() && !(puzzle.is_open() && is_instant(attack, board))) {
       add_step(attack, std::move(summary));
     }
   }
@@ -217,6 +263,13 @@ lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& ans
                                    [&](const lab::Advice& one) { return one.holds.holds(board.world()); });
   attack.failure = advice != puzzle.advice.end() ? advice->says : "These moves do not reach the goal.";
   co_return std::move(attack);
+}
+
+std::string effect_of_rule(const Attack& broken, const Attack& whole) {
+  const std::string difference = first_difference(broken, whole);
+  const sim::Request* harmed = harmed_write(broken.board->world());
+  const std::string fate = harmed != nullptr ? fate_of(*harmed, whole.board->world()) : "";
+  return difference + (difference.empty() || fate.empty() ? "" : " ") + fate;
 }
 
 base::Status search_attacks(const lab::Answer& answer, Rules rules, EventBudget& budget,

@@ -51,6 +51,10 @@ inline base::Result<Attack> play_attack(const lab::Answer& answer, const lab::Mo
   return play_attack_in_parts(answer, moves, off).finish();
 }
 
+// On the open board: the first move that goes differently with the rule on, and what becomes of the write that the
+// attack has harmed without it. It may be empty.
+std::string effect_of_rule(const Attack& broken, const Attack& whole);
+
 // Plays every attack to its end, until `visit` returns false. One that wins early is not continued. The error says that
 // the budget has run out, or that an attack is too long to be judged.
 enum class Rules : std::uint8_t { Broken, Repaired };

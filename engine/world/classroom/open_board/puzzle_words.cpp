@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "classroom/open_board/outlook.h"
 #include "kv/command.h"
 #include "lab/timeline/decisions.h"
 
@@ -140,8 +141,24 @@ void ConsequenceTeller::tell(const sim::World& world, std::string first,
                      std::move(erasure)});
 }
 
+void ConsequenceTeller::tell_crash(raft::NodeId id, const sim::World& world) {
+  const bool had_entries = !world.member(id).storage().last_index().is_zero();
+  const bool keeps_log = had_entries && !outlook_of(world).servers.at(id.value() - 1).loses_log;
+  rules_.add(lab::SheetRule::Restart, keeps_log);
+  const char* what = keeps_log     ? " crashes, but its log is on its disk."
+                     : had_entries ? " crashes, and loses what was only in its memory."
+                                   : " crashes.";
+  tell(world, world.name(id) + what, {{id}});
+  told_.back().shows_disk = keeps_log;
+}
+
+void ConsequenceTeller::tell_read(const std::string& key, raft::NodeId through, const sim::World& world) {
+  tell(world, base::text("A client asks ", world.name(through), " for ", key, '.'), {{through}});
+}
+
 void ConsequenceTeller::tell_move(const lab::Move& move, const sim::World& world) {
   using Kind = sim::Command::Kind;
+  if (move.action == Kind::Crash && is_open_board_) return tell_crash(move.server, world);
   const std::string name = world.name(move.server);
   std::string says = name + " times out.";
   if (move.action == Kind::Put && !world.requests().empty()) {

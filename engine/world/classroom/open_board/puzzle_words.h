@@ -17,6 +17,7 @@ struct Consequence {
   std::vector<lab::StepPoint> points;
   lab::SheetRules rules{};  // that act
   std::string erasure{};    // the sentence of `says` in which a server loses entries, or empty
+  bool shows_disk = false;
 };
 
 // Compares the world before and after each instant, and words what has changed.
@@ -27,6 +28,7 @@ class ConsequenceTeller {
 
   // Call it right after the move. It always adds a consequence.
   void tell_move(const lab::Move& move, const sim::World& world);
+  void tell_read(const std::string& key, raft::NodeId through, const sim::World& world);
   void tell_left_out(const lab::Move& move, const char* obstacle, const sim::World& world);
   // Plays the run up to this time, before which nothing is due.
   void play_instant(lab::Run& run, sim::TimeUs time_us);
@@ -57,6 +59,7 @@ class ConsequenceTeller {
 
   static Seen look_at(const sim::World& world);
   void add(const char* verb, const std::string& rest, const lab::StepPoint& point);
+  void tell_crash(raft::NodeId id, const sim::World& world);
   void tell_decision(const raft::Decision& decision, const sim::World& world);
   void compare_roles(raft::NodeId id, const SeenServer& before, const SeenServer& now);
   void compare_logs(raft::NodeId id, const SeenServer& before, const SeenServer& now);
