@@ -1,6 +1,7 @@
 #pragma once
 // AnswerCard: an answer to a question about Raft, as its panel shows it.
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -22,10 +23,23 @@ struct AnswerCard : classroom::AnswerPlace {
   std::string friends_result{};              // on the ending, from a link: see classroom::result_of_story()
 
   bool is_ending() const { return is_built_in() && answer == classroom::ending_of(*chapter); }
-  // The question, unless that is an ending which praises the wrong reader. `finished`: Chrome::followed.
+  // The first round before the ending that is not among Chrome::followed, or null. REQUIRES: is_ending().
+  const lab::Answer* missing_round(const std::vector<std::string>& finished) const {
+    for (const lab::Answer* round = chapter->answers.data(); round != answer; ++round) {
+      const std::string key = classroom::CourseItem{classroom::CourseItem::Kind::Answer, round->id}.key();
+      if (round->run && round->run->has_choice && std::count(finished.begin(), finished.end(), key) == 0)
+        return round;
+    }
+    return nullptr;
+  }
+  // The ending, for a reader who has come from the open board without all of the rounds.
+  bool ends_board_only(const std::vector<std::string>& finished) const {
+    return is_ending() && friends_result.empty() && missing_round(finished) != nullptr;
+  }
+  // The question, unless that is an ending which praises the wrong reader.
   std::string_view heading(const std::vector<std::string>& finished) const {
     if (is_ending() && !friends_result.empty()) return "A friend has invented Raft";
-    if (is_ending() && !classroom::has_played_story(finished)) return "Where the ten rounds lead";
+    if (ends_board_only(finished)) return "Why Raft is hard to break";
     return answer->question;
   }
   bool is_built_in() const { return reading == nullptr || reading->own == nullptr; }

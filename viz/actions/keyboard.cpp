@@ -382,6 +382,11 @@ void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands
   if (enter && (selection.guide.is_lesson() || selection.guide.round) && ui.focus().empty() &&
       selection.guide.enter == Guidance::Enter::Choices)
     return ui.focus_on("card.choice.0");
+  if (enter && selection.guide.moves && ui.focus().empty()) {
+    if (selection.guide.moves->empty()) return;
+    ui.focus_on("card.move");
+    return ui.activate_focus();
+  }
   if (selection.guide.is_answer() &&
       (ui.focus().empty() || ui.focus() == "card.next" || ui.focus().starts_with("card.choice.") ||
        ui.focus().starts_with("answer."))) {

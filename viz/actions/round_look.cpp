@@ -52,6 +52,22 @@ bool is_on_running_server(const Frame& frame, const EntryView& entry) {
 
 }  // namespace
 
+void join_one_way_islands(Frame& frame) {
+  const auto island_of = [&](raft::NodeId id) {
+    return std::find_if(frame.islands.begin(), frame.islands.end(), [&](const auto& island) {
+      return std::find(island.begin(), island.end(), id) != island.end();
+    });
+  };
+  for (const LinkView& link : frame.links) {
+    const auto first = std::min(island_of(link.from), island_of(link.to));
+    const auto second = std::max(island_of(link.from), island_of(link.to));
+    if (link.cut || first == second || second == frame.islands.end()) continue;
+    first->insert(first->end(), second->begin(), second->end());
+    std::sort(first->begin(), first->end());
+    frame.islands.erase(second);
+  }
+}
+
 void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
   DecisionMark mark = frame.decision ? *frame.decision : DecisionMark();
   // In a round, only a client's write is "confirmed".

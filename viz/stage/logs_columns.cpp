@@ -196,7 +196,7 @@ void measure_columns(const Frame& frame, const Selection& selection, const Decis
   if (matrix.lane == 0) matrix.commit = take(is_wide ? 60 : 48);
   const raft::Term term = frame.leaders.empty() ? raft::Term() : frame.leaders.back().term;
   const float narrowest = term.value() < 100 ? 22.0F : 32.0F;
-  const float least = is_long ? readable : std::min(wanted, narrowest);
+  const float least = is_long || selection.guide.outlook ? readable : std::min(wanted, narrowest);
   // Notes give way if the logs then need no scrolling.
   if (const float lacking = count * least - room;
       matrix.lane > 0 && lacking > 0 && lacking < matrix.tail - least) {

@@ -54,9 +54,10 @@ void draw_outlook(const Stage& stage) {
     if (!one.could_win)
       lines.emplace_back(ui.regular(stage.small, theme.muted), who_refuses(stage, one, is_brief));
     if (!has.empty())
-      lines.emplace_back(ui.regular(stage.small, is_threat       ? theme.bad
-                                                 : one.could_win ? theme.good
-                                                                 : theme.muted),
+      lines.emplace_back(ui.regular(stage.small, is_threat ? theme.bad
+                                                 : one.could_win && !stage.selection.guide.is_promise_broken
+                                                     ? theme.good
+                                                     : theme.muted),
                          has);
     const float pitch = 1.35F * stage.font;
     Rect box = box_around({column.center().x, stage.at[i].y},

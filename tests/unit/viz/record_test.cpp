@@ -169,14 +169,16 @@ TEST_SUITE("the student's record") {
     StudentDevice stranger_device;
     Asker stranger("?answer=invent-attack&moves=", {1280, 800}, stranger_device.host());
     stranger.push("card.give_up");
-    EXPECT(stranger.sentence_in("answer.question").starts_with("Where the ten rounds lead"));
+    EXPECT(stranger.sentence_in("answer.question").starts_with("Why Raft is hard to break"));
     EXPECT((stranger.card().button == "Start at round 1" && !stranger.has("record.attacks")));
     stranger.push("card.next");
     EXPECT(stranger.view("answer") == "invent-copies");
     EXPECT(records_in(stranger_device).empty());
 
     StudentDevice device;
-    device.store["lessons"] = "answer:invent-copies attack:invent-copies attack:invent-commit";
+    device.store["lessons"] = "attack:invent-copies attack:invent-commit";
+    for (const classroom::AssignedRound& round : classroom::turns_of(classroom::kStoryTask))
+      device.store["lessons"] += " answer:" + round.answer->id;
     {
       Asker sender("?answer=invent-done", {1280, 800}, device.host());
       EXPECT(sender.sentence_in("answer.question").starts_with("You have invented Raft"));
@@ -247,6 +249,7 @@ TEST_SUITE("the student's record") {
           "?answer=invent-attack&moves=" + lab::to_link(board.run->puzzle->switches.front().attack) + more,
           {1280, 800}, device.host());
       reader.push("switch.2");
+      reader.push("card.show");  // skips to the end of the win
       EXPECT(reader.card().title.starts_with(more.empty() ? "This breaks it in " : "You broke it in "));
       EXPECT(records_in(device).empty());
     }

@@ -48,6 +48,17 @@ class BoardPlayer : public Asker {
   }
 };
 
+std::string all_rounds() {
+  std::string keys;
+  for (const lab::Answer& answer : classroom::invent_raft().answers)
+    keys += answer.run && answer.run->has_choice ? "answer:" + answer.id + ' ' : "";
+  return keys;
+}
+
+bool is_within(const Rect& part, const Rect& whole) {
+  return whole.contains(part.min() + Vec2{1, 1}) && whole.contains(part.max() - Vec2{1, 1});
+}
+
 }  // namespace
 
 TEST_SUITE("the open board on the screen") {
@@ -81,6 +92,7 @@ TEST_SUITE("the open board on the screen") {
     reader.push("card.next");
     reader.watch_moves();
     reader.flip(2);
+    reader.watch_moves();
     EXPECT(reader.app().link_to_task(false) == won);
     reader.push("card.start_over");
     reader.push("card.back");
@@ -127,7 +139,7 @@ TEST_SUITE("the open board on the screen") {
       reader.play("heal.S2-timeout.S2");
       if (size.x > 390) EXPECT(reader.has("promise.broken"));
       EXPECT(reader.card().title.starts_with("You broke it in 4 moves."));
-      EXPECT(reader.card().verdict.starts_with("S2 now leads without x = 1"));
+      EXPECT(reader.card().verdict.ends_with("and is told that there is no x."));
       reader.push("card.next");
       reader.watch_moves();
       EXPECT(reader.card().title == "With the rule on, the same moves fail.");
@@ -142,8 +154,11 @@ TEST_SUITE("the open board on the screen") {
     BoardPlayer reader;
     for (const int rule : {2, 4, 6, 7, 8, 9, 10}) {
       CAPTURE(rule);
+      const lab::Moves before = reader.card().puzzle->made;
       reader.flip(rule);
-      EXPECT(reader.card().puzzle->made.empty());
+      reader.watch_moves();
+      EXPECT(reader.card().puzzle->made == before);
+      if (!before.empty()) reader.push("card.start_over");
       reader.push("card.hint");
       EXPECT(reader.card().verdict.starts_with("Hint: "));
       reader.push("card.show");
@@ -167,7 +182,7 @@ TEST_SUITE("the open board on the screen") {
     }
     EXPECT(BoardPlayer::shared().find("isolate") == std::string::npos);
     BoardPlayer stranger(BoardPlayer::shared());
-    EXPECT(stranger.card().title == "A friend broke this in 3 moves. Can you?");
+    EXPECT(stranger.card().title == "With one rule off, a friend broke this in 3 moves. Can you?");
     EXPECT(stranger.card().verdict.starts_with("Raft's leader copies each write"));
     stranger.proofread();
     stranger.push("card.show");
@@ -189,8 +204,121 @@ TEST_SUITE("the open board on the screen") {
     }
   }
 
+  TEST_CASE("the board assumes no round, and argues only after an election has failed to lose the write") {
+    BoardPlayer reader("?answer=invent-attack");
+    EXPECT(reader.card().title.starts_with("Raft promises"));
+    reader.push("card.next");
+    EXPECT(reader.sentence_in("protocol.title") == "Raft's rules ");
+    reader.play("isolate.S3-put.S1-heal.S3");
+    EXPECT_FALSE(reader.has("card.argument"));
+    reader.play("timeout.S3");
+    EXPECT(reader.sentence_in("card.argument").starts_with("A majority stored x=1"));
+  }
+
+  TEST_CASE("a switch that wins plays the last move, and with the rule on again only that rule is lit") {
+    BoardPlayer reader("?answer=invent-attack&moves=isolate.S1-put.S1-timeout.S3");
+    reader.flip(2);
+    EXPECT(reader.card().verdict.starts_with("S3 times out."));
+    reader.watch_moves();
+    reader.push("card.next");
+    reader.watch_moves();
+    for (const bool reloads : {false, true}) {
+      if (reloads) reader.go(reader.app().link_to_task(false));
+      EXPECT(
+          reader.card().verdict ==
+          "The rule is “Confirm only with a majority”. It first changes move 2. No client was told that x = 1 is "
+          "saved.");
+      for (int rule = 1; rule <= 10; ++rule)
+        EXPECT(reader.has(base::text("protocol.lit.", rule)) == (rule == 2));
+    }
+    reader.proofread();
+    reader.push("card.next");
+    EXPECT(reader.app().link_to_task(false) == "?answer=invent-attack&off=invent-votes&moves=");
+  }
+
+  TEST_CASE("the moves of Show me do not become the reader's by switches") {
+    BoardPlayer reader("?answer=invent-attack&off=invent-commit");
+    reader.play("put.S1");
+    reader.push("card.show");
+    for (const int rule : {10, 2}) {
+      reader.watch_moves();
+      reader.flip(rule);
+    }
+    reader.watch_moves();
+    EXPECT(reader.card().title == "This breaks it in 3 moves.");
+    EXPECT_FALSE(reader.app().workbench().chrome().is_done("broken:invent-commit"));
+  }
+
+  TEST_CASE("a drop keeps nobody waiting, and a click on a server skips to the next move") {
+    BoardPlayer reader;
+    reader.click("member.3");
+    reader.click("offer.drop.1");
+    EXPECT((reader.card().puzzle->made.size() == 1 && !reader.card().puzzle->is_playing));
+    reader.click("member.1");
+    reader.click("offer.put");
+    REQUIRE(reader.card().puzzle->is_playing);
+    reader.click("member.3");
+    reader.draw(2);
+    EXPECT((!reader.card().puzzle->is_playing && reader.has("offer.timeout")));
+  }
+
+  TEST_CASE("two drops in different directions wall nobody off") {
+    BoardPlayer reader("?answer=invent-attack&moves=drop.S1.S2-drop.S3.S1");
+    EXPECT(reader.frame().islands.size() == 1);
+    reader.go("?answer=invent-attack&moves=drop.S2.S3-isolate.S1");
+    EXPECT(reader.frame().islands.size() == 2);
+  }
+
+  TEST_CASE("a shared win shows all of its moves and replays them, and a dare names the missing rule") {
+    const lab::BoardSwitch& rule =
+        classroom::find_answer("invent-attack").answer->run->puzzle->switches.at(3);
+    const std::string start = "?answer=invent-attack&off=" + rule.round;
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
+      CAPTURE(size.x);
+      BoardPlayer reader(start + "&moves=" + lab::to_link(rule.attack), size);
+      if (size.x > 390) EXPECT((reader.has("card.made.1") && reader.has("card.made.6")));
+      if (size.x == 390)
+        EXPECT(reader.sentence_in("card.moves") == "Moves: " + lab::labels_of(rule.attack) + ". ");
+      reader.proofread();
+      reader.push("card.replay");
+      EXPECT((reader.card().puzzle->is_playing && reader.card().puzzle->made.size() == 1));
+      reader.go(start + "&challenge=" + lab::to_challenge(rule.attack));
+      EXPECT(reader.sentence_in("card.argument").starts_with("“Check the previous entry” is off."));
+      EXPECT(is_within(reader.region("card.argument"), reader.region("panel.card")));
+    }
+  }
+
+  TEST_CASE("the write at stake stays in sight behind many others") {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
+      CAPTURE(size.x);
+      std::string link = "?answer=invent-attack&moves=put.S1-isolate.S1";
+      for (int i = 0; i < 9; ++i) link += "-put.S1";
+      BoardPlayer reader(link, size);
+      reader.draw(3);
+      EXPECT(reader.words_in("lit.2.1").find("x=1") != std::string::npos);
+      EXPECT(reader.region("lit.2.1").x > reader.region("member.2").center().x);
+    }
+  }
+
+  TEST_CASE("without all rounds, the ending offers the next rule, the story and a dare") {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
+      BoardPlayer reader("?answer=invent-done", size, "answer:invent-copies broken:invent-commit");
+      EXPECT(reader.sentence_in("answer.question").starts_with("Why Raft is hard to break"));
+      EXPECT((!reader.has("record.attacks") && !reader.has("answer.text")));
+      EXPECT((reader.card().button == "Continue the story" && reader.card().hint == "Dare a friend"));
+      reader.proofread();
+      reader.push("ending.names");
+      EXPECT(reader.has("answer.text"));
+      reader.push("ending.next_rule");
+      EXPECT(reader.app().link_to_task(false) == "?answer=invent-attack&off=invent-votes&moves=");
+      reader.push("card.give_up");
+      reader.push("card.next");
+      EXPECT(reader.view("answer") == "invent-commit");
+    }
+  }
+
   TEST_CASE("the ending has one button to share, and one next step") {
-    BoardPlayer reader("?answer=invent-done", {1280, 800}, "answer:invent-copies");
+    BoardPlayer reader("?answer=invent-done", {1280, 800}, all_rounds());
     reader.push("card.hint");
     EXPECT(BoardPlayer::shared() == "?answer=invent-attack&moves=");
     EXPECT_FALSE(reader.has("link.1"));

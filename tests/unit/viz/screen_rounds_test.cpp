@@ -196,7 +196,24 @@ TEST_SUITE("Invent Raft on the screen") {
     EXPECT(student.frame().members[0].entries.size() == 1);
     student.go("?answer=invent-copies&moves=crash.S1");
     EXPECT(student.frame().members[0].entries.empty());
+    EXPECT(student.has("promise.broken"));
+    EXPECT(student.card().verdict.ends_with("only when the server is back."));
     student.proofread();
+  }
+
+  TEST_CASE("Enter lists the moves of a turn, which names servers and messages if both have moves") {
+    Asker student("?answer=invent-copies&moves=");
+    student.key(ImGuiKey_Enter);
+    student.draw(2);
+    EXPECT((student.has("card.move.crash.S1") && !student.app().ui().popup_is_open()));
+    student.go("?answer=invent-votes&moves=");
+    EXPECT(student.words_in("card.move").find("Click a server or a message") != std::string::npos);
+  }
+
+  TEST_CASE("the contents count the story's ten rounds") {
+    Asker student("?answer=invent-copies");
+    student.push("course");
+    EXPECT(student.words_in("course.chapter.0").find("0 of 10") != std::string::npos);
   }
 
   TEST_CASE("a line that fails says why, Undo takes a move back, and other actions change nothing") {

@@ -219,7 +219,9 @@ bool AnswerActivity::finishes_in_contents() const {
 
 const char* AnswerActivity::label_of_finish() const {
   if (finishes_in_contents()) return "Course";
-  if (card_.is_ending()) return is_stranger() ? "Start at round 1" : "Read the paper's summary";
+  if (card_.is_ending() && is_stranger()) return "Start at round 1";
+  if (card_.ends_board_only(bench().chrome().followed)) return "Continue the story";
+  if (card_.is_ending()) return "Read the paper's summary";
   if (card_.reading != nullptr) {
     const lab::Answer* next = card_.reading->after(*card_.answer).answer;
     if (next == nullptr) return text::kNextTask;
@@ -264,12 +266,13 @@ Card AnswerActivity::make_card() const {
     describe_ending(search_progress_, verdict_, bench().chrome().can_share, card);
   if (!scene()) return card;
   const bool is_playing = phase() == Phase::Running;
-  describe_round(*card_.answer, *played_,
-                 {is_playing, is_playing ? !bench().playback().playing() : is_holding_,
-                  bench().selection().presenting ? std::optional(highlighted_) : std::nullopt,
-                  offers_search(), search_progress_, verdict_, is_stranger(),
-                  bench().selection().guide.outlook, work_.stake_in_words(card_)},
-                 card);
+  describe_round(
+      *card_.answer, *played_,
+      {is_playing, is_playing ? !bench().playback().playing() : is_holding_,
+       bench().selection().presenting ? std::optional(highlighted_) : std::nullopt, offers_search(),
+       search_progress_, verdict_, is_stranger(), bench().selection().guide.outlook,
+       work_.stake_in_words(card_), card_.chapter, bench().selection().guide.is_promise_broken},
+      card);
   if (card.puzzle) card.puzzle->can_undo = cleared_.has_value();
   return card;
 }
@@ -313,8 +316,9 @@ void AnswerActivity::next_moment() {
 
 void AnswerActivity::finish() {
   if (!lacks_run()) note_finished();
-  if (card_.is_ending() && is_stranger())
-    return bench().steer(cmd::OpenAnswer{card_.chapter->answers.front().id});
+  const std::vector<std::string>& finished = bench().chrome().followed;
+  if (card_.ends_board_only(finished) || (card_.is_ending() && is_stranger()))
+    return bench().steer(cmd::OpenAnswer{card_.missing_round(finished)->id});
   if (card_.reading == nullptr) return continue_course(item());
   if (const lab::Answer* next = card_.reading->after(*card_.answer).answer)
     return bench().steer(cmd::OpenAnswer{next->id});
@@ -370,7 +374,7 @@ void AnswerActivity::watch_user() {
 
 void AnswerActivity::begin_picture(double real_s) {
   if (played_ && !is_on_course()) return watch_user();
-  if (scene() == RoundScene::Consequences && phase() == Phase::Stopped) play_consequences(real_s);
+  if (scene() == RoundScene::Consequences) play_consequences(real_s);
   if (phase() == Phase::Over && bench().playback().playing()) {
     bench().playback().pause();
     // Play replays the run, but in a puzzle that button gives a hint, and a search is shown at the run's end.
@@ -396,10 +400,9 @@ void AnswerActivity::trim(Frame& frame) const {
   const auto& hidden = bench().selection().guide.round;
   if (!hidden) return;
   hide_uninvented(*hidden, frame);
-  // The first turn, with its single server, is about what a crash does to the memory.
-  const bool is_first_turn = card_.is_built_in() && played_ && played_->attack && frame.members.size() == 1;
+  if (is_open_board()) join_one_way_islands(frame);
   const std::optional<classroom::Outlook> outlook =
-      is_first_turn ? classroom::outlook_of(timeline().world()) : bench().selection().guide.outlook;
+      is_first_turn() ? classroom::outlook_of(timeline().world()) : bench().selection().guide.outlook;
   if (outlook) {
     for (std::size_t i = 0; i < outlook->servers.size(); ++i) {
       if (outlook->servers[i].loses_log) frame.members.at(i).entries.clear();
@@ -428,7 +431,8 @@ std::string AnswerActivity::position_in_link() const {
 
 // Somebody else has not solved the puzzle, seen a hint or tried an option.
 Activity::SharedPosition AnswerActivity::position_to_share() const {
-  if (card_.is_ending() && card_.friends_result.empty() && !is_stranger())
+  if (card_.is_ending() && card_.friends_result.empty() &&
+      !card_.ends_board_only(bench().chrome().followed))
     return {"&result=" + classroom::result_of_story(bench().chrome().followed), "It shows your result.",
             card_.answer->id};
   if (!played_) return StepPlayer::position_to_share();

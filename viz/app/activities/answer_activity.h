@@ -116,11 +116,13 @@ class AnswerActivity final : public StepPlayer {
   void flip_switch(std::size_t number);
   void begin_search(const sim::WorldConfig& cluster);
   bool is_stranger() const;  // who has played no round of Invent Raft
+  // The turn with a single server, which is about what a crash does to the memory.
+  bool is_first_turn() const;
+  void open_next_rule();
   void arrive_in_round();
   void go_to_moves(classroom::AnswerPosition to, lab::Moves moves, std::size_t shown_from);
   lab::Resumable<> play_moves(classroom::AnswerPosition to, std::size_t shown_from);
   lab::Resumable<> play_solution();
-  lab::Resumable<> try_attack_again(classroom::AnswerPosition to);
   void play_consequences(double real_s);
   void show_promise();
 

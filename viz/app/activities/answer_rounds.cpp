@@ -31,6 +31,16 @@ std::optional<lab::Move> move_of(const sim::Command& command, const lab::Moves& 
   return found != possible.end() && !is_one_link ? std::optional(*found) : std::nullopt;
 }
 
+// Long logs scroll to their end, where a server that has only the write at stake would look empty.
+void keep_stake_in_sight(const sim::World& world, Selection& selection) {
+  const raft::Index index = selection.guide.outlook ? selection.guide.outlook->at_stake : raft::Index();
+  const std::vector<raft::NodeId> all = world.members();
+  const auto goes_on = [&](raft::NodeId id) { return world.member(id).storage().last_index() > index + 1; };
+  if (index.is_zero() || std::none_of(all.begin(), all.end(), goes_on)) return;
+  selection.entry = index;
+  selection.logs.scrolls_to_entry = true;
+}
+
 }  // namespace
 
 std::optional<RoundScene> AnswerActivity::scene() const {
@@ -47,6 +57,10 @@ bool AnswerActivity::is_stranger() const {
   return card_.is_built_in() && !classroom::has_played_story(bench().chrome().followed);
 }
 
+bool AnswerActivity::is_first_turn() const {
+  return card_.is_built_in() && played_ && played_->attack && timeline().world().members().size() == 1;
+}
+
 bool AnswerActivity::offers_search() const {
   return scene() == RoundScene::Search && host_.search && !verdict_ &&
          classroom::attack_refusal(*card_.answer).empty();
@@ -59,6 +73,7 @@ void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves,
     to.solver = Solver::ShowMe;
   if (moves.empty() && position().moves && position().moves->size() > 1) cleared_ = position();
   if (!moves.empty()) cleared_.reset();
+  if (to.off == position().off) to.on.reset();
   to.moves = std::move(moves);
   to.step = to.first = std::nullopt;
   bench().loader().add(play_moves(std::move(to), shown_from));
@@ -74,6 +89,11 @@ lab::Resumable<> AnswerActivity::play_moves(classroom::AnswerPosition to, std::s
   const classroom::Attack& attack = *played->attack;
   position.hint.reset();
   if (is_open_board() && attack.moves.size() < wanted) cleared_ = this->position();  // it has won earlier
+  // A win that comes with a switch is played from its last move, and other moves belong to nobody yet.
+  if (position.off && position.off != this->position().off) {
+    if (attack.wins) shown_from = attack.moves.size() - 1;
+    if (!attack.wins) position.solver = Solver::Unknown;
+  }
   if (shown_from < attack.moves.size()) position.step = attack.first_steps[shown_from];
   // An attack that has won stays the reader's while it is played against the whole protocol.
   const bool is_whole = is_open_board() && !position.off;
@@ -109,28 +129,28 @@ lab::Resumable<> AnswerActivity::play_solution() {
               0);
 }
 
-// One rule is off at a time. The moves stay, unless they are a solution for another rule.
+// One rule is off at a time. The moves always stay.
 void AnswerActivity::flip_switch(std::size_t number) {
   if (number >= played_->puzzle().switches.size()) return;
   classroom::AnswerPosition to = position();
-  lab::Moves moves = cleared_ && played_->attack->wins ? *cleared_->moves : played_->attack->moves;
   const bool has_won = played_->attack->wins;
+  lab::Moves moves = cleared_ && has_won ? *cleared_->moves : played_->attack->moves;
   const bool switches_on = to.off == number;
   to.off = switches_on ? std::nullopt : std::optional(number);
+  to.on = switches_on && has_won ? std::optional(number) : std::nullopt;
   to.friends_moves.clear();
   hints_seen_ = 0;
-  if (!switches_on && to.solver != Solver::Unknown)
-    return bench().loader().add(try_attack_again(std::move(to)));
-  if (!has_won) to.solver = Solver::Unknown;
+  if (to.solver == Solver::ShowMe) has_moved_ = false;  // no later switch makes these moves the reader's
+  if (switches_on && !has_won) to.solver = Solver::Unknown;
   go_to_moves(std::move(to), std::move(moves), switches_on && has_won ? 0 : SIZE_MAX);
 }
 
-lab::Resumable<> AnswerActivity::try_attack_again(classroom::AnswerPosition to) {
-  const auto again =
-      co_await classroom::play_attack_in_parts(*card_.answer, played_->attack->moves, to.off);
-  const bool wins = again && again->wins;
-  if (!wins) to.solver = Solver::Unknown;
-  go_to_moves(std::move(to), wins ? again->moves : lab::Moves(), SIZE_MAX);
+void AnswerActivity::open_next_rule() {
+  classroom::AnswerPosition to = position();
+  to.off = classroom::next_switch(played_->puzzle(), bench().chrome().followed, to.on);
+  to.on.reset();
+  to.solver = Solver::Unknown;
+  if (to.off) go_to_moves(std::move(to), {}, SIZE_MAX);
 }
 
 void AnswerActivity::start_over() {
@@ -166,6 +186,8 @@ bool AnswerActivity::next_in_round() {
     skip_to(next_move != firsts.end() ? *next_move - 1 : played_->last_step());
   } else if (scene() == RoundScene::Broken) {
     if (const std::optional<std::size_t> off = position().off) flip_switch(*off);
+  } else if (scene() == RoundScene::AwaitsMove && position().on) {
+    open_next_rule();
   } else if (scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack) {
     if (presents_) show_solution();  // a student's key, pressed once too often, must not cost the point
   } else if (!offers_search()) {
@@ -183,7 +205,7 @@ bool AnswerActivity::back_in_round() {
   if (scene() == RoundScene::Question && to.first) {
     to.first.reset();
     go(std::move(to), Arrival::AtOnce);
-  } else if (cleared_ && (scene() == RoundScene::AwaitsMove || scene() == RoundScene::Broken)) {
+  } else if (cleared_ && (is_in_puzzle(*scene()) || scene() == RoundScene::Broken)) {
     go(*std::exchange(cleared_, std::nullopt), Arrival::AtOnce);
   } else if ((is_in_puzzle(*scene()) || has_won()) && !to.moves->empty()) {
     lab::Moves moves = played_->moves_so_far();
@@ -245,6 +267,10 @@ void AnswerActivity::arrive_in_round() {
   while (highlighted_ + 1 < options.size() && options[highlighted_].has_failed) ++highlighted_;
   unread_s_ = kGlanceS + static_cast<double>(played_->variant().steps[step()].says.size()) / kLettersPerS;
   is_holding_ = false;
+  if (is_open_board() && step() == played_->last_step()) {
+    show_promise();
+    keep_stake_in_sight(timeline().world(), bench().selection());
+  }
 }
 
 bool AnswerActivity::takes_remote() {
@@ -280,6 +306,10 @@ bool AnswerActivity::takes_command(const sim::Command& command) {
 
 // Time stands still while a caption is read, so Play means "hold this one" there, and "go on" the second time.
 void AnswerActivity::play_consequences(double real_s) {
+  // A reader who clicks a server wants to move again.
+  if (bench().selection().stage.offers_for != Subject{} && !played_->attack->next.empty())
+    return skip_to(played_->last_step());
+  if (phase() != Phase::Stopped) return;
   if (bench().playback().playing()) {
     bench().playback().pause();
     is_holding_ = !is_holding_;
@@ -300,10 +330,12 @@ void AnswerActivity::show_promise() {
   guide.promise.clear();
   if (is_open_board()) {
     const sim::World& world = timeline().world();
-    const sim::Request* lost = classroom::lost_write(world);
-    if (lost == nullptr && !world.violations().empty()) lost = classroom::write_that_leader_lacks(world);
+    const sim::Request* lost = classroom::harmed_write(world);
     guide.outlook = classroom::outlook_of(world);
-    if (lost != nullptr) guide.outlook->confirmed = lost->key() + "=" + lost->written();
+    if (lost != nullptr) {
+      guide.outlook->confirmed = lost->key() + "=" + lost->written();
+      guide.outlook->at_stake = lost->effect_index();
+    }
     if (!guide.outlook->confirmed.empty()) guide.promise = guide.outlook->confirmed + " is saved";
     guide.is_promise_broken = lost != nullptr;
     return;
@@ -313,7 +345,8 @@ void AnswerActivity::show_promise() {
   const sim::Request* write = classroom::promised_write(played_->puzzle(), timeline().world());
   if (write != nullptr && write->state == sim::RequestState::Committed)
     guide.promise = write->key() + "=" + write->written() + " is saved";
-  guide.is_promise_broken = has_won();
+  guide.is_promise_broken =
+      has_won() || (is_first_turn() && classroom::lost_write(timeline().world()) != nullptr);
 }
 
 void AnswerActivity::searched(const std::string& report, bool done) {

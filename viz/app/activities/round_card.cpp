@@ -1,8 +1,11 @@
 #include "viz/app/activities/round_card.h"
 
+#include <algorithm>
+
 #include "base/encoding.h"
 #include "base/text.h"
 #include "classroom/answers/answer_check.h"
+#include "classroom/catalog/course.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -34,11 +37,24 @@ void describe_puzzle(const classroom::PlayedAnswer& round, RoundScene scene, con
     card.verdict += " That did not work. " + attack.failure + " Undo, and try again.";
   } else if (attack.moves.empty()) {
     card.verdict += base::text(' ', !view.stake.empty() ? view.stake : "Nothing happens until you move.");
+  } else if (view.is_promise_broken && !puzzle.is_open()) {
+    card.verdict += " Its memory is gone, but a client sees the loss only when the server is back.";
   }
 }
 
-// The argument for Leader Completeness, or what takes its place while a rule is off.
-void argue(const classroom::PlayedAnswer& round, const classroom::Outlook& outlook, Card::Puzzle& puzzle) {
+// Whether an election has followed a write, and is over.
+bool has_tried_election(const Card::Puzzle& puzzle) {
+  const auto is = [](sim::Command::Kind kind) {
+    return [kind](const lab::Move& move) { return move.action == kind; };
+  };
+  const auto end = puzzle.made.end() - (puzzle.is_playing && !puzzle.made.empty() ? 1 : 0);
+  return std::any_of(std::find_if(puzzle.made.begin(), end, is(sim::Command::Kind::Put)), end,
+                     is(sim::Command::Kind::Timeout));
+}
+
+// The argument for Leader Completeness once an attack has failed, or what takes its place while a rule is off.
+void argue(const classroom::PlayedAnswer& round, const RoundView& view, Card::Puzzle& puzzle) {
+  const classroom::Outlook outlook = view.outlook.value_or(classroom::Outlook());
   const classroom::Prospect* threat = outlook.threat();
   const lab::BoardSwitch* off = round.switched_off();
   puzzle.warns = threat != nullptr;
@@ -47,14 +63,26 @@ void argue(const classroom::PlayedAnswer& round, const classroom::Outlook& outlo
                                  threat->lacks_confirmed ? "confirmed " : "committed ", threat->lacks,
                                  ", but could win an election.");
   } else if (off != nullptr) {
-    puzzle.argument = base::text(off->without, " Our attack takes ", off->attack.size(), " moves.");
-  } else if (!outlook.confirmed.empty()) {
+    puzzle.argument = base::text(classroom::name_of_rule(*view.chapter, *off), " is off. ", off->without,
+                                 " Our attack takes ", off->attack.size(), " moves.");
+  } else if (!outlook.confirmed.empty() && !round.position.on && has_tried_election(puzzle)) {
     puzzle.argument = base::text(
         "A majority stored ", outlook.confirmed,
         " in the term in which it was written, and a later winner needs one of their votes. They refuse a log that is "
         "behind, so that winner has ",
         outlook.confirmed, " too, if servers do not lie and disks keep what they synced.");
   }
+}
+
+// The moves of a win, against the whole protocol.
+void describe_defence(const classroom::PlayedAnswer& round, const RoundView& view, bool is_playing,
+                      Card& card) {
+  const std::optional<std::size_t> on = round.position.on;
+  card.title = is_playing ? "The same moves, with the rule on." : "With the rule on, the same moves fail.";
+  if (is_playing || !on) return;
+  card.verdict =
+      "The rule is " + classroom::name_of_rule(*view.chapter, round.puzzle().switches.at(*on)) + '.';
+  if (!round.rule_effect.empty()) card.verdict += ' ' + round.rule_effect;
 }
 
 void describe_open_board(const lab::Answer& answer, const classroom::PlayedAnswer& round, RoundScene scene,
@@ -82,18 +110,19 @@ void describe_open_board(const lab::Answer& answer, const classroom::PlayedAnswe
         (position.solver == Solver::Reader ? "You broke it in " : "This breaks it in ") + moves + '.';
     if (off != nullptr && position.solver == Solver::Reader)
       card.title += base::text(" Our attack takes ", off->attack.size(), '.');
+    if (off != nullptr)
+      puzzle.argument = "The rule " + classroom::name_of_rule(*view.chapter, *off) + " is off.";
     card.harms = true;
     return;
   }
   card.title = off != nullptr ? "One rule is off. Make the protocol lose " + write + '.'
                               : "Make Raft lose " + write + ". Every move is allowed.";
   if (!position.friends_moves.empty())
-    card.title = base::text("A friend broke this in ", base::counted(position.friends_moves.size(), "move"),
-                            ". Can you?");
-  if (off == nullptr && position.solver != Solver::Unknown && !round.attack->moves.empty())
-    card.title =
-        puzzle.is_playing ? "The same moves, with the rule on." : "With the rule on, the same moves fail.";
-  argue(round, outlook, puzzle);
+    card.title = base::text(off != nullptr ? "With one rule off, a friend" : "A friend", " broke this in ",
+                            base::counted(position.friends_moves.size(), "move"), ". Can you?");
+  if (off == nullptr && (position.on || position.solver != Solver::Unknown) && !round.attack->moves.empty())
+    describe_defence(round, view, puzzle.is_playing, card);
+  if (!view.is_promise_broken) argue(round, view, puzzle);
   if (view.is_stranger && round.attack->moves.empty() && !position.hint)
     card.verdict = answer.run->puzzle->context;
 }
@@ -204,8 +233,9 @@ void describe_round(const lab::Answer& answer, const classroom::PlayedAnswer& ro
 
 void describe_ending(const std::optional<std::string>& search_progress,
                      const std::optional<lab::RuleVerdict>& verdict, bool can_share, Card& card) {
-  if (search_progress) card.verdict = "The computer is attacking your protocol with random faults …";
-  if (verdict) card.verdict = "The computer has attacked it too. " + evidence_of(*verdict);
+  if (search_progress)
+    card.verdict = "The computer is attacking Raft with random faults. " + *search_progress;
+  if (verdict) card.verdict = "The computer has attacked Raft too. " + evidence_of(*verdict);
   card.can_dare = can_share;
   if (can_share) card.hint = "Dare a friend";
 }

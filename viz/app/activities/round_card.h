@@ -41,6 +41,8 @@ struct RoundView {
   bool is_stranger = false;                      // the reader has played none of the earlier rounds
   std::optional<classroom::Outlook> outlook{};   // on the open board
   std::string stake{};                           // see StudentWork::stake_in_words()
+  const lab::Chapter* chapter = nullptr;         // of the round; not null on the open board
+  bool is_promise_broken = false;
 };
 
 // Adds what a round has beyond the card of an answer's step.

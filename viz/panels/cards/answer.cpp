@@ -277,6 +277,10 @@ void draw_answer(const DockRoom& room) {
   panel.question(ui.semibold(is_page ? type::kTitle + 5 : type::kTitle - 1, theme.text));
   if (is_player && !answer.run && !panel.card.is_solved) return;  // a class is being asked
   column.gap(4);
+  if (is_player && panel.card.ends_board_only(room.chrome.followed)) {
+    if (lay_out_board_ending(room, column)) panel.text(prose);
+    return panel.neighbours();
+  }
   column.paragraph(ui.semibold(is_page ? type::kLarge + 1 : type::kLarge - 1, theme.good), answer.lead,
                    "answer.lead");
   column.gap(8);

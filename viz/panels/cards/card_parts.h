@@ -27,6 +27,8 @@ void draw_puzzle_buttons(const DockRoom& room, Rect& row);
 void lay_out_other_buttons(const DockRoom& room, Column& column);  // for which a phone's bar has no room
 // What the reader has achieved in the chapter's turns.
 void lay_out_record(const AnswerCard& card, const Chrome& chrome, Column& column);
+// See AnswerCard::ends_board_only(). Returns whether the reader has unfolded the ending's own text.
+bool lay_out_board_ending(const DockRoom& room, Column& column);
 
 // sheet.cpp. "Your protocol", beside a round.
 void draw_protocol(const DockRoom& room);

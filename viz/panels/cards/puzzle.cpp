@@ -1,5 +1,8 @@
 // The reader's turn in a round: the moves so far, the next one, and its buttons. Also their record at the end.
 
+#include <algorithm>
+#include <iterator>
+
 #include "classroom/catalog/course.h"
 #include "viz/actions/answer_card.h"
 #include "viz/panels/cards/card_parts.h"
@@ -9,6 +12,7 @@ namespace {
 
 struct PuzzleKept {
   std::uint64_t listed = 0;  // id of the card that lists the possible moves
+  bool shows_names = false;  // on the ending after the open board
 };
 
 // Gives boxes their places from left to right, in as many lines as they need.
@@ -36,6 +40,7 @@ struct PuzzleButton {
   bool is_enabled = true;
   bool stands_apart = false;  // so that a late click on Next or Skip cannot give the solution away
   const char* widest = nullptr;
+  bool is_optional = false;  // a bar that is full leaves it out
 };
 
 std::vector<PuzzleButton> buttons_of(const DockRoom& room) {
@@ -62,12 +67,17 @@ std::vector<PuzzleButton> buttons_of(const DockRoom& room) {
                    !puzzle.is_playing, "Show me"});
   if (puzzle.has_won && puzzle.is_rule_off)
     all.push_back({"card.next", "Switch the rule on", CardButton::Next, false, true});
+  if (puzzle.has_won) all.push_back({"card.replay", "Replay", CardButton::Hint, false});
+  const std::optional<std::size_t> on = room.selection.answer->position.on;
+  if (on && !puzzle.is_playing &&
+      classroom::next_switch(*room.selection.answer->spec().puzzle, room.chrome.followed, on))
+    all.push_back({"card.next", "Try the next rule", CardButton::Next, false, true});
   if (puzzle.has_won && room.chrome.can_share)
     all.push_back({"card.dare", "Dare a friend", cmd::Share{true}, false});
   if (puzzle.is_for_stranger)
     all.push_back({"card.round_1", "Start at round 1",
                    cmd::OpenAnswer{room.selection.answer->chapter->answers.front().id}, false, false, true,
-                   true});
+                   true, nullptr, true});
   return all;
 }
 
@@ -78,7 +88,71 @@ void press(const DockRoom& room, const PuzzleButton& button, const Rect& box) {
     room.commands.steer(button.command);
 }
 
+// What the reader clicks for the next move. The open board has its drops at the servers.
+Words invitation_to(const lab::Moves& possible, const DockRoom& room) {
+  const auto at_messages = static_cast<std::size_t>(std::count_if(
+      possible.begin(), possible.end(), [](const lab::Move& move) { return move.to != raft::kNone; }));
+  const char* what = at_messages == 0 || room.selection.guide.outlook ? "a server"
+                     : at_messages == possible.size()                 ? "a message"
+                                                                      : "a server or a message";
+  return Words(room.ui.narrow() ? "Tap " : "Click ") + what;
+}
+
+// A win shows all of its moves, as text where chips would fill the card.
+void list_moves(const DockRoom& room, const lab::Moves& made, Column& column) {
+  column.paragraph(room.ui.medium(type::kBody, room.ui.theme().text),
+                   "Moves: " + lab::labels_of(made, room.frame.names) + '.', "card.moves");
+  column.gap(4);
+}
+
+// What else a reader can do who has come from the open board.
+void offer_next_rule(const DockRoom& room, Column& column) {
+  Ui& ui = room.ui;
+  const AnswerCard& card = *room.selection.answer;
+  const lab::Answer& board = *std::prev(card.answer);
+  const lab::Puzzle* puzzle = board.run ? board.run->puzzle.get() : nullptr;
+  const auto next =
+      puzzle != nullptr ? classroom::next_switch(*puzzle, room.chrome.followed) : std::nullopt;
+  if (!next) return;
+  const Words words = "Can you lose a write without " +
+                      Words(classroom::name_of_rule(*card.chapter, puzzle->switches[*next])) + "?";
+  column.paragraph(ui.regular(type::kLarge, ui.theme().text), words, "ending.rule");
+  column.row(kTouchTarget, [&](Rect row) {
+    const char* label = "Try the next rule";
+    if (!ui.button(row.cut_left(ui.button_width(label) + 12), {"ending.next_rule", label, "", ""})) return;
+    room.commands.steer(cmd::OpenAnswer{board.id, true});
+    room.commands.steer(cmd::ChooseAnswer{*next});
+  });
+  column.gap(16);
+}
+
 }  // namespace
+
+bool lay_out_board_ending(const DockRoom& room, Column& column) {
+  Ui& ui = room.ui;
+  column.paragraph(
+      ui.semibold(type::kLarge, ui.theme().good),
+      "With all rules on, a majority stores each confirmed write, and no server that lacks it can be elected.",
+      "answer.lead");
+  column.gap(8);
+  lay_out_record(*room.selection.answer, room.chrome, column);
+  offer_next_rule(room, column);
+  column.paragraph(
+      ui.regular(type::kLarge, ui.theme().text),
+      "Why these rules? In the story Invent Raft, you begin with one server, and find one rule in "
+      "each of ten rounds.",
+      "ending.story");
+  column.gap(8);
+  bool& shows_names = ui.kept<PuzzleKept>().shows_names;
+  if (column
+          .entry("ending.names", ui.medium(type::kBody, ui.theme().accent),
+                 "What the Raft paper calls these rules")
+          .clicked)
+    shows_names = !shows_names;
+  ui.listed().expands = true;
+  ui.listed().on = shows_names;
+  return shows_names;
+}
 
 void lay_out_moves(const DockRoom& room, Column& column) {
   Ui& ui = room.ui;
@@ -86,22 +160,23 @@ void lay_out_moves(const DockRoom& room, Column& column) {
   const Card& card = *room.chrome.card;
   const lab::Moves& made = card.puzzle->made;
   const lab::Moves possible = room.selection.guide.moves.value_or(lab::Moves());
-  const bool is_at_message = !possible.empty() && possible.front().to != raft::kNone;
   std::uint64_t& listed = ui.kept<PuzzleKept>().listed;
   ChipFlow flow{column, ui.narrow() ? kTouchTarget : room.selection.presenting ? 32 : 38};
   const bool was_listed = listed == card.id;
-  // The open board shows only its last moves.
+  // Until it is won, the open board shows only its last moves.
   const std::size_t in_sight =
       ui.narrow() ? 1 : static_cast<std::size_t>(std::max(2.0F, column.width / 140) - 1);
-  const std::size_t first = card.puzzle->is_open ? made.size() - std::min(made.size(), in_sight) : 0;
+  if (card.puzzle->has_won && (ui.narrow() || made.size() > 2 * in_sight))
+    return list_moves(room, made, column);
+  const std::size_t first =
+      card.puzzle->is_open && !card.puzzle->has_won ? made.size() - std::min(made.size(), in_sight) : 0;
   const std::size_t end =
       card.puzzle->is_open ? made.size() + (possible.empty() ? 0 : 1) : card.puzzle->par;
   for (std::size_t i = first; i < end; ++i) {
     const bool is_next = i == made.size() && !possible.empty();
-    const Words words =
-        i < made.size() ? Words(made[i].label(room.frame.names))
-        : !is_next      ? Words("…")
-                   : Words(ui.narrow() ? "Tap " : "Click ") + (is_at_message ? "a message" : "a server");
+    const Words words = i < made.size() ? Words(made[i].label(room.frame.names))
+                        : !is_next      ? Words("…")
+                                        : invitation_to(possible, room);
     const Pen pen = ui.medium(type::kBody + 1, is_next           ? theme.accent
                                                : i < made.size() ? theme.text
                                                                  : theme.muted);
@@ -149,6 +224,7 @@ void draw_puzzle_buttons(const DockRoom& room, Rect& row) {
     const float width =
         std::min(row.w, room.ui.button_width(one.widest != nullptr ? one.widest : one.label) +
                             (room.ui.narrow() ? -4.0F : 12.0F));
+    if (one.is_optional && width < room.ui.button_width(one.label)) continue;
     const bool stands_apart = one.stands_apart && !room.ui.narrow();
     press(room, one, stands_apart ? row.cut_right(width) : row.cut_left(width));
     stands_apart ? row.cut_right(std::min(row.w, 6.0F)) : row.cut_left(std::min(row.w, 6.0F));
@@ -211,7 +287,7 @@ void lay_out_record(const AnswerCard& card, const Chrome& chrome, Column& column
     });
     column.gap(4);
   };
-  if (!is_own || classroom::has_played_story(keys)) {
+  if (!card.ends_board_only(chrome.followed)) {
     add_row(is_own ? "Rounds that you broke yourself" : "Rounds that they broke", attacks,
             "record.attacks");
     add_row("Repairs that were right at the first try", repairs, "record.repairs");

@@ -35,7 +35,7 @@ void draw_option(const Card::Choice& option, std::size_t number, const DockRoom&
                                             : "";
   const Pen pen = ui.medium(is_on_projector(room) ? type::kLarge + 1 : size_in_round(ui) - 0.5F,
                             has_failed ? theme.muted : theme.text);
-  const Rgb verdict = option.mark == Card::Choice::Mark::Right ? theme.good : theme.bad;
+  const Rgb verdict = option.mark == Card::Choice::Mark::Right ? theme.warning : theme.bad;
   const Pen small = ui.regular(type::kBody, has_failed ? verdict : theme.accent);
   const float width = column.width - 2 * kPadding;
   const float words = wrapped_height(pen, width, says);

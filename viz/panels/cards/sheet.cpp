@@ -88,8 +88,11 @@ void draw_unfolded(const DockRoom& room, Column& sheet, const SheetLine& line) {
     const lab::AnswerRunSpec& run = *line.round->run;
     const std::string& failure =
         run.puzzle && run.puzzle->goal ? run.puzzle->goal->says : run.variants.front().steps.back().says;
-    column.paragraph(muted, "Without it: " + failure, "protocol.reason");
-    if (column.link("protocol.again", "Play that round again", "", Align::Left))
+    // The failure names the round's servers and writes, which the open board does not have.
+    const bool is_open_board = room.selection.guide.outlook.has_value();
+    if (!is_open_board) column.paragraph(muted, "Without it: " + failure, "protocol.reason");
+    if (column.link("protocol.again", is_open_board ? "See why it is needed" : "Play that round again", "",
+                    Align::Left))
       room.commands.steer(cmd::OpenAnswer{line.round->id});
     column.gap(column.target);
   }
@@ -118,12 +121,19 @@ bool draw_line_switch(const DockRoom& room, const SheetLine& line, Rect& row) {
   return !is_on;
 }
 
+// After a win has been played again with its rule on, only that rule is lit.
+bool acts_now(const DockRoom& room, const SheetLine& line) {
+  const AnswerCard& card = *room.selection.answer;
+  if (card.position.on && room.chrome.card->puzzle && !room.chrome.card->puzzle->is_playing)
+    return card.spec().puzzle->switches.at(*card.position.on).round == line.name;
+  return line.repair != nullptr && line.repair->applies && card.acting.has(*line.repair->applies);
+}
+
 // Returns whether it was clicked.
 bool draw_line(const DockRoom& room, Column& column, const SheetLine& line, bool is_unfolded) {
   Ui& ui = room.ui;
   const Theme& theme = ui.theme();
-  const bool is_lit = line.repair != nullptr && line.repair->applies &&
-                      room.selection.answer->acting.has(*line.repair->applies);
+  const bool is_lit = acts_now(room, line);
   const float size = is_on_projector(room) ? type::kLarge - 1 : type::kBody + 1;
   const float indent = line.number > 0 ? 26 : 0;
   const float width = column.width - indent - (room.selection.guide.outlook ? kTouchTarget + 12 : 0);
@@ -176,7 +186,8 @@ void draw_protocol(const DockRoom& room) {
   ui.region("panel.protocol", room.area);
   Rect rest = room.area;
   Column head{ui, true, rest.x + 18, rest.w - 40, rest.y + 14};
-  head.paragraph(ui.semibold(type::kTitle - 1, theme.text), "Your protocol", "protocol.title");
+  head.paragraph(ui.semibold(type::kTitle - 1, theme.text),
+                 is_open_board ? "Raft's rules" : "Your protocol", "protocol.title");
   const float lines_top =
       head.y + (is_open_board ? 0.0F : 44.0F);  // the same with and without the line above them
   const bool has_only_new = is_on_projector(room) && !is_open_board;
@@ -184,7 +195,7 @@ void draw_protocol(const DockRoom& room) {
     head.paragraph(ui.regular(type::kBody, theme.muted), tip, "protocol.tip");
   };
   if (is_open_board || has_only_new) {
-    add_tip(is_open_board ? "Switch a rule off, and try again." : "New in this round");
+    add_tip(is_open_board ? "Switch one off to make it breakable." : "New in this round");
   } else if (!room.chrome.card->choices.empty()) {
     draw_open_line(head, "A rule is missing");
   } else if (run.has_choice && card.position.variant != run.usual && !has_grown) {

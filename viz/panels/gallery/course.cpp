@@ -36,6 +36,18 @@ struct CourseContents {
     return section > 0 ? classroom::items_of(chapter_of(section)) : classroom::first_path();
   }
 
+  // The story counts its ten rounds, without its ending and the extra rounds.
+  static std::vector<CourseItem> counted_in(std::size_t section) {
+    std::vector<CourseItem> items = items_in(section);
+    if (section > 0) return items;
+    const auto is_finale = [](const CourseItem& item) {
+      const lab::Answer& answer = *classroom::find_answer(item.name).answer;
+      return answer.run && answer.run->is_finale();
+    };
+    items.erase(std::find_if(items.begin(), items.end(), is_finale), items.end());
+    return items;
+  }
+
   static bool is_handbook(std::size_t section) { return classroom::is_in_handbook(chapter_of(section)); }
 
   std::string_view title_of(const CourseItem& item) const {
@@ -77,7 +89,7 @@ struct CourseContents {
     ScrolledColumn column(ui, "chapters", area, {14, 4});
     column.target = std::max(column.target, 34.0F);
     for (std::size_t section = 0; section <= classroom::chapters().size(); ++section) {
-      const std::vector<CourseItem> items = items_in(section);
+      const std::vector<CourseItem> items = counted_in(section);
       const auto done = static_cast<std::size_t>(std::count_if(
           items.begin(), items.end(), [&](const CourseItem& item) { return chrome.is_done(item.key()); }));
       const std::string_view title = chapter_of(section).title;
