@@ -180,7 +180,12 @@ TEST_SUITE("answers on the screen") {
 
   TEST_CASE("the first path goes on where the host stores nothing") {
     Host host;
-    host.kept = [](const std::string& name) { return name == "lessons" ? "answer:invent-copies" : ""; };
+    std::string rounds;
+    for (const lab::Answer& one : classroom::invent_raft().answers) {
+      if (one.id == "invent-attack") break;
+      rounds += "answer:" + one.id + ' ';
+    }
+    host.kept = [rounds](const std::string& name) { return name == "lessons" ? rounds : std::string(); };
     Asker student("?answer=invent-done", {390, 664}, host);
     for (const char* next : {"figure-2", "invent-pre-vote"}) {
       student.push("card.next");

@@ -208,6 +208,7 @@ TEST_SUITE("the open board on the screen") {
     BoardPlayer reader("?answer=invent-attack");
     EXPECT(reader.card().title.starts_with("Raft promises"));
     reader.push("card.next");
+    reader.watch_step();
     EXPECT(reader.sentence_in("protocol.title") == "Raft's rules ");
     reader.play("isolate.S3-put.S1-heal.S3");
     EXPECT_FALSE(reader.has("card.argument"));
@@ -304,7 +305,7 @@ TEST_SUITE("the open board on the screen") {
     for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       BoardPlayer reader("?answer=invent-done", size, "answer:invent-copies broken:invent-commit");
       EXPECT(reader.sentence_in("answer.question").starts_with("Why Raft is hard to break"));
-      EXPECT((!reader.has("record.attacks") && !reader.has("answer.text")));
+      EXPECT((reader.has("record.attacks") && !reader.has("answer.text")));
       EXPECT((reader.card().button == "Continue the story" && reader.card().hint == "Dare a friend"));
       reader.proofread();
       reader.push("ending.names");

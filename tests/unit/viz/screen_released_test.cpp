@@ -132,8 +132,19 @@ void expect_answer(Screen& screen, const nlohmann::json& then) {
   }
   if (then.contains("position")) EXPECT(card->variant().name == then["position"].get<std::string>());
   if (then.contains("harms")) EXPECT(card->variant().harms == then["harms"].get<bool>());
-  if (then.contains("digest"))
-    EXPECT(base::hex(screen.frame().digest) == then["digest"].get<std::string>());
+  if (!then.contains("digest")) return;
+  // A win on a board plays on from the moment at which the release's run ended.
+  const std::vector<lab::AnswerStep>& steps = card->variant().steps;
+  const auto won = std::find_if(steps.begin(), steps.end(), [](const lab::AnswerStep& step) {
+    return step.says.ends_with("See where that leads.");
+  });
+  const auto skip_to = [&](std::size_t step) {
+    screen.app().workbench().activity().skip_to(step);
+    screen.draw(3, kNoTimeS);
+  };
+  if (won != steps.end()) skip_to(static_cast<std::size_t>(won - steps.begin()));
+  EXPECT(base::hex(screen.frame().digest) == then["digest"].get<std::string>());
+  if (won != steps.end()) skip_to(steps.size() - 1);
 }
 
 bool shows(Screen& screen, const std::string& words) {

@@ -287,7 +287,7 @@ void lay_out_record(const AnswerCard& card, const Chrome& chrome, Column& column
     });
     column.gap(4);
   };
-  if (!card.ends_board_only(chrome.followed)) {
+  if (!is_own || classroom::has_played_story(keys)) {
     add_row(is_own ? "Rounds that you broke yourself" : "Rounds that they broke", attacks,
             "record.attacks");
     add_row("Repairs that were right at the first try", repairs, "record.repairs");

@@ -13,12 +13,36 @@ using Action = sim::Command::Kind;
 // A server whose term is behind learns the newest one from its first election.
 constexpr int kMaxElections = 2;
 
-// `heir` leads the repaired cluster, and takes a write. Before that, `writer` takes one, unless it is kNone.
-lab::Resumable<Aftermath> try_heir(Board board, raft::NodeId writer, raft::NodeId heir) {
-  lab::Moves wanted;
-  if (writer != raft::kNone) wanted.push_back({Action::Put, writer});
+lab::Moves repairs_of(const Board& board) {
+  lab::Moves moves;
   for (const raft::NodeId id : board.world().members())
-    wanted.insert(wanted.end(), {{Action::Restart, id}, {Action::Heal, id}});
+    moves.insert(moves.end(), {{Action::Restart, id}, {Action::Heal, id}});
+  return moves;
+}
+
+// What may have to come before the heir's election, shortest first.
+std::vector<lab::Moves> preludes_for(const Board& won) {
+  const std::vector<raft::NodeId> all = won.world().members();
+  std::vector<lab::Moves> preludes(1);
+  // Two leaders of one term may have no confirmed write yet.
+  for (const raft::NodeId id : all) {
+    if (won.leads(id)) preludes.push_back({{Action::Put, id}});
+  }
+  // A damaged log may be too short to win. Among three servers, it wins once a voter has missed a new term's write.
+  for (const raft::NodeId writer : all) {
+    for (const raft::NodeId voter : all) {
+      if (all.size() != 3 || voter == writer || won.leads(writer)) continue;
+      lab::Moves& moves = preludes.emplace_back(repairs_of(won));
+      moves.insert(moves.end(),
+                   {{Action::Timeout, writer}, {Action::Isolate, voter}, {Action::Put, writer}});
+    }
+  }
+  return preludes;
+}
+
+// After the moves in `wanted`, `heir` leads the repaired cluster, and takes a write.
+lab::Resumable<Aftermath> try_heir(Board board, lab::Moves wanted, raft::NodeId heir) {
+  for (const lab::Move& move : repairs_of(board)) wanted.push_back(move);
   wanted.insert(wanted.end(), kMaxElections, {Action::Timeout, heir});
   wanted.push_back({Action::Put, heir});
   Aftermath found;
@@ -41,16 +65,13 @@ lab::Resumable<Aftermath> try_heir(Board board, raft::NodeId writer, raft::NodeI
 
 lab::Resumable<Aftermath> find_aftermath(const Board& won) {
   if (lost_write(won.world()) != nullptr) co_return Aftermath();
-  std::vector<raft::NodeId> writers(1, raft::kNone);
   std::vector<raft::NodeId> heirs;
-  for (const raft::NodeId id : won.world().members()) {
-    if (won.leads(id)) writers.push_back(id);
+  for (const raft::NodeId id : won.world().members())
     heirs.insert(id == won.world().leader() ? heirs.begin() : heirs.end(), id);
-  }
-  // Two leaders of one term may have no confirmed write yet.
-  for (const raft::NodeId writer : writers) {
+  const std::vector<lab::Moves> preludes = preludes_for(won);
+  for (const lab::Moves& prelude : preludes) {
     for (const raft::NodeId heir : heirs) {
-      Aftermath found = co_await try_heir(won, writer, heir);
+      Aftermath found = co_await try_heir(won, prelude, heir);
       if (!found.empty()) co_return std::move(found);
     }
   }

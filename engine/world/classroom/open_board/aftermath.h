@@ -9,8 +9,8 @@
 namespace raftarium::classroom {
 
 struct Aftermath {
-  lab::Moves moves{};  // they repair the cluster, hold an election if need be, and write; none is a fault
-  std::string key{};   // that a client then reads; empty: no read
+  lab::Moves moves{};     // mostly a repair of the cluster, an election if need be, and a write
+  std::string key{};      // that a client then reads; empty: no read
   raft::NodeId reader{};  // the server that it asks
 
   bool empty() const { return moves.empty() && key.empty(); }
