@@ -9,13 +9,30 @@
 #include "viz/frame/marks/decision.h"
 
 namespace raftarium::viz {
+namespace {
+
+// Some details need room of their own. If one step points at them, all steps show them, so that the servers stay put.
+lab::StageDetails details_of_run(const lab::AnswerRunSpec& run, std::size_t variant) {
+  using lab::StageDetail;
+  lab::StageDetails details = run.details;
+  for (const lab::AnswerStep& step : run.variants.at(variant).steps) {
+    for (const StageDetail detail :
+         {StageDetail::Roles, StageDetail::Progress, StageDetail::Uncommitted, StageDetail::Compaction}) {
+      if (step.details.has(detail)) details.add(detail);
+    }
+  }
+  return details;
+}
+
+}  // namespace
+
 void arrange_for_answer(const lab::AnswerRunSpec& run, std::size_t variant, Selection& selection) {
   selection.stage.rows = run.has_rows;
   selection.tab = Tab::Logs;
   for (const DockTab& tab : kDockTabs) {
     if (tab.name == run.shows) selection.tab = tab.tab;
   }
-  selection.guide.details = run.details;
+  selection.guide.details = details_of_run(run, variant);
   selection.guide.plain = run.is_round();
   selection.guide.round = run.is_round() ? std::optional(run.variants.at(variant).hidden) : std::nullopt;
 }

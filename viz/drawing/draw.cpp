@@ -128,7 +128,9 @@ void note_text(const ImDrawList* list, const Pen& pen, Vec2 at, std::string_view
                       {clip.x - from.x, clip.y - from.y, clip.w + most.x, clip.h + most.y},
                       pen.color,
                       list,
-                      list->IdxBuffer.Size});
+                      list->IdxBuffer.Size,
+                      {},
+                      pen.size});
 }
 
 void note_line(const Pen& pen, Vec2 at, std::string_view line) {

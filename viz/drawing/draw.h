@@ -42,6 +42,7 @@ struct NotedText {
   const ImDrawList* list = nullptr;  // valid until the next picture
   int first_index = 0;               // in the list's index buffer
   std::string whole{};               // the text in full if it was shortened, and otherwise empty
+  float height = 0;                  // of a line: Pen::size
 };
 void note_writing(std::vector<NotedText>* into);
 // The same for every stretch of a line.

@@ -34,6 +34,7 @@ constexpr float kActs = 160;       // the same while something is selected, for 
 constexpr float kStageShare = 0.4501F;
 
 constexpr float kHallTopBar = 40;
+constexpr float kHallTimeline = 56;
 constexpr float kHallCard = 104;  // with two lines of text, so that most cards are equally high
 
 // Heights in px of a narrow window with a card. From kUsualHeight on (without the top bar), the stage and the logs
@@ -153,7 +154,7 @@ Layout hall(Vec2 window, bool dock_high, float card, const Sight& sight) {
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(kHallTopBar);
   if (sight.settings) out.settings = rest.cut_top(kHallSettingsBar);
-  if (sight.timeline && card <= 0) out.timeline = rest.cut_bottom(kLowTimeline);
+  if (sight.timeline && card <= 0) out.timeline = rest.cut_bottom(kHallTimeline);
   const bool has_dock = sight.dock && sight.dock_open;
   if (card > 0 || has_dock) {
     const float least = has_dock ? dock_height(window, rest, dock_high, sight) : kHallCard;

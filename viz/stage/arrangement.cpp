@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <utility>
 
 #include "viz/stage/parts.h"
@@ -34,6 +35,28 @@ constexpr std::array<Plate, 5> kPlatesWithNotes{{{{176, 90}, {}, 0, 27, 0, 0, 70
                                                  {{124, 62}, {}, 0, 18, 0, 0, 44},
                                                  kPlates[kWordsOnly],
                                                  {}}};
+
+// Presentation mode is scaled by 1.2 at 1280 x 720, where 18.5 becomes a type of 22 px, and 15.5 a line of 22 px.
+constexpr StageType kHallTypeForFew{{800, 380}, 20, 18.5F};
+constexpr StageType kHallType{{500, 240}, 18.5F, 15.5F};
+// An answer with few servers has room to spare.
+constexpr StageType kAnswerTypeForFew{{880, 520}, 17, 15};
+
+void enlarge_type(Stage& stage) {
+  constexpr std::size_t kFew = 3;  // servers
+  constexpr std::size_t kMaxInHall = 5;
+  const std::size_t servers = stage.frame.members.size();
+  const Guidance& guide = stage.selection.guide;
+  const auto take = [&](const StageType& larger) {
+    if (stage.area.w < larger.min_area.x || stage.area.h < larger.min_area.y) return;
+    stage.font = std::max(stage.font, larger.font);
+    stage.small = std::max(stage.small, larger.small);
+  };
+  const bool has_few = servers <= kFew && guide.is_answer() && !guide.round;
+  if (has_few) take(kAnswerTypeForFew);
+  if (stage.is_in_hall() && servers <= kMaxInHall) take(kHallType);
+  if (stage.is_in_hall() && has_few) take(kHallTypeForFew);
+}
 
 void choose_type(Stage& stage) {
   constexpr std::size_t kCrowd = 8;  // servers
@@ -86,13 +109,30 @@ bool try_plate(const Stage& stage, RingRoom room, const Plate& plate, float disk
   return kept.layout.ring.radius >= plate.min_radius;
 }
 
+// Presentation mode has less room than the usual screen, so the plates give way until the servers are as large as
+// there. An answer's logs keep at least two cells.
+bool try_large_servers(const Stage& stage, RingRoom room) {
+  constexpr float kGrowth = 1.25F;
+  const bool is_half = stage.half == Stage::Half::Ring;
+  if (!stage.is_in_hall() || !stage.sites.empty() || stage.shows_disks) return false;
+  const float wanted = max_server_radius(room.servers, room.area) * (is_half ? 1.08F : 0.95F);
+  room.growth = kGrowth;
+  const std::span<const Plate> plates = is_half ? std::span<const Plate>(kPlatesWithNotes).first(4)
+                                                : std::span<const Plate>(kPlates).first(4);
+  return std::any_of(plates.begin(), plates.end(), [&](const Plate& plate) {
+    return (is_half || plate.size.y <= room.plate.y) && try_plate(stage, room, plate, 0) &&
+           stage.kept.layout.ring.radius >= wanted;
+  });
+}
+
 // Lays the ring or the sites out again if their room has changed. `room.plate` is the largest plate allowed.
 void update_layout(const Stage& stage, RingRoom room) {
   constexpr float kDiskInPlate = 45;
   StageKept& kept = stage.kept;
   const std::size_t plates = stage.half == Stage::Half::Ring ? 2 : stage.has_brief_cells() ? 1 : 0;
   if (std::exchange(kept.plates, plates) == plates && kept.room == room && kept.plan == kept.next_plan &&
-      kept.has_disks == stage.shows_disks)
+      kept.has_disks == stage.shows_disks && kept.scale == stage.scale() &&
+      kept.is_in_hall == stage.is_in_hall())
     return;
   // While a window is resized, the servers follow it at once.
   const bool is_resized = kept.room.area.w != room.area.w;
@@ -101,6 +141,9 @@ void update_layout(const Stage& stage, RingRoom room) {
   kept.room = room;
   kept.plan = kept.next_plan;
   kept.has_disks = stage.shows_disks;
+  kept.scale = stage.scale();
+  kept.is_in_hall = stage.is_in_hall();
+  if (try_large_servers(stage, room)) return;
   for (const Plate& plate : kPlatesWithNotes) {
     if (stage.half == Stage::Half::Ring && try_plate(stage, room, plate, 0)) return;
   }
@@ -230,9 +273,11 @@ Stage arrange_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
                     const StageOptions& options) {
   constexpr float kSwitchS = 0.6F;
   const Rect logs = area_of_logs(frame, selection, area, options);
-  Stage stage{frame,   selection,           ui, {area.x, area.y, area.w - logs.w, area.h},
-              options, ui.kept<StageKept>()};
+  Rect own{area.x, area.y, area.w - logs.w, area.h};
+  const Rect figure = cut_figure(frame, selection, own);
+  Stage stage{frame, selection, ui, own, options, ui.kept<StageKept>()};
   stage.panel = area;
+  stage.figure = figure;
   if (!logs.empty()) stage.half = Stage::Half::Ring;
   // Two runs above a phone's card are so low that their rows would overlap. An answer's steps need the logs.
   constexpr float kLowestRows = 150;
@@ -242,6 +287,7 @@ Stage arrange_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   stage.states.resize(frame.members.size());
   stage.at.resize(frame.members.size());
   choose_type(stage);
+  enlarge_type(stage);
   set_islands(stage);
   arrange_buttons(stage);
   if (stage.rows) selection.stage.enlarge(0);

@@ -30,7 +30,8 @@ void arrange_buttons(Stage& stage) {
   const Frame& frame = stage.frame;
   const bool narrow = stage.ui.narrow();
   const bool is_small = narrow || stage.panel.w < kSmallStage;
-  Rect row = stage.panel.inset(is_small ? 4.0F : 12.0F, is_small ? 6.0F : 10.0F)
+  Rect row = (stage.figure.empty() ? stage.panel : stage.area)
+                 .inset(is_small ? 4.0F : 12.0F, is_small ? 6.0F : 10.0F)
                  .cut_top(narrow ? kTouchTarget : 30);
   // An image of a run without requests needs no clients.
   const bool has_client = !frame.read_only && !stage.selection.guide.hides_client() &&

@@ -141,7 +141,7 @@ Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& r
                         : term_fill(member.status.hard_state.term);
   Rect box{sign_at.x, sign_at.y, sign.x, sign.y};
   if (has_cell) {
-    draw_ghost(ui, ghosts_of(member).front(), box, stage.small);
+    draw_ghost(ui, member, ghosts_of(member).front(), box, stage.small);
   } else if (row.bar >= 0) {
     fill(ui.list(), box, ink(ui.theme().line), box.h / 2);
     fill(ui.list(), box.cut_left(box.w * static_cast<float>(row.bar)), ink(color), box.h / 2);

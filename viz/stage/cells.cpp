@@ -235,6 +235,20 @@ void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size
   draw_text(ui.list(), pen, cell.center(), text, Align::Center);
 }
 
+void draw_missing_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size) {
+  dashed_cell(ui.list(), cell, ink(ui.theme().bad));
+  if (size <= 0) return;
+  const Pen pen = ui.semibold(size, ui.theme().bad);
+  const float room = cell.w - 4;
+  const Words text = text_in_cell(entry, pen, room);
+  const Words word = text.empty()
+                         ? first_that_fits(pen, {"missing", "?"}, room)
+                         : first_that_fits(pen, {text + " missing", "missing", "no " + text, "?"}, room);
+  const float half = word == "missing" && !text.empty() && is_high(cell, size) ? 0.6F * size : 0;
+  if (half > 0) draw_text(ui.list(), pen, cell.center() - Vec2{0, half}, text, Align::Center);
+  draw_text(ui.list(), pen, cell.center() + Vec2{0, half}, word, Align::Center);
+}
+
 void draw_spotlight(Ui& ui, const Rect& around, Rgb color, float out) {
   outline(ui.list(), around.inset(-out, -out), ink(color), kCellCorner + out, 2);
 }

@@ -20,6 +20,8 @@ inline EntryView without_term(EntryView entry) {
 }
 // An entry that its log has lost, struck out. It is red if it was committed.
 void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
+// The place of a committed entry that a log should have.
+void draw_missing_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
 // Only the text, the term and the mark of a retry.
 void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color);
 

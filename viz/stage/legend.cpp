@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <span>
 
 #include "viz/frame/health.h"
 #include "viz/stage/parts.h"
@@ -142,20 +141,29 @@ float signs_height(const Ui& ui, float width) {
 }
 
 void draw_entry_signs(Ui& ui, const Rect& row) {
-  constexpr std::ptrdiff_t kUsual = 3;
+  constexpr std::size_t kUsual = 3;
   const Pen pen = ui.regular(type::kSmall, ui.theme().muted);
   const Sign* first = &*std::find_if(kSigns.begin(), kSigns.end(),
                                      [](const Sign& sign) { return sign.group == SignGroup::Entries; });
-  float width = 0;
-  for (const Sign& sign : std::span(first, kUsual))
-    width += kToName + text_width(pen, sign.name) + kToNextSign;
+  std::array<Sign, kUsual> signs{first[0], first[1], first[2]};
+  float gap = kToNextSign;
+  const auto measure = [&] {
+    float sum = 0;
+    for (const Sign& sign : signs) sum += kToName + text_width(pen, sign.name) + gap;
+    return sum;
+  };
+  if (measure() > row.w) {
+    signs.back().name = "and its server knows";  // continues the name before it
+    gap = 20;
+  }
+  const float width = measure();
   if (width > row.w) return;
   Vec2 at{row.right() - width + 10, row.center().y};
   ui.region("entry_signs", {at.x - 10, row.y, width, row.h});
-  for (const Sign& sign : std::span(first, kUsual)) {
+  for (const Sign& sign : signs) {
     sign.draw(ui, at);
     draw_text(ui.list(), pen, at + Vec2{kToName, 0}, sign.name);
-    at.x += kToName + text_width(pen, sign.name) + kToNextSign;
+    at.x += kToName + text_width(pen, sign.name) + gap;
   }
 }
 

@@ -64,11 +64,60 @@ void draw_row_name(const Frame& frame, const MemberView& member, const LogMatrix
   }
 }
 
+// As it was before the step of an answer. REQUIRES: the row has a `progress`.
+const raft::ProgressView& progress_before(const LogRow& row, const MemberView& leader) {
+  const DecisionMark::Change* change = change_of(row.decision, leader.id);
+  if (change == nullptr || !shows_progress(row.selection)) return *row.progress;
+  const std::vector<raft::ProgressView>& all = change->before.progress;
+  const auto found = std::find_if(all.begin(), all.end(),
+                                  [&](const raft::ProgressView& one) { return one.id == row.member.id; });
+  return found == all.end() ? *row.progress : *found;
+}
+
+void draw_progress_index(const LogRow& row, raft::Index before, raft::Index now, const Rect& box, Ui& ui) {
+  const LogMatrix& matrix = row.matrix;
+  const float large = shows_progress(row.selection) ? type::kTitle : type::kLarge;
+  const Pen pen = ui.semibold(matrix.row < 26 ? matrix.text_size() : large * matrix.scale, ui.theme().text);
+  const Words value = digits(now.value());
+  const Words change = digits(before.value()) + " → " + value;
+  const bool shows_change = before != now && text_width(pen, change) + 12 <= box.w;
+  draw_text(ui.list(), pen, box.center(), shows_change ? change : value, Align::Center);
+  if (before != now)
+    draw_spotlight(ui, box_around(box.center(), {box.w - 10, std::min(box.h, 1.5F * pen.size)}),
+                   ui.theme().text, 2);
+}
+
+// Under a follower's log: a line through its matchIndex, and an arrow at its nextIndex.
+void draw_progress_signs(const LogRow& row, Ui& ui) {
+  const LogMatrix& matrix = row.matrix;
+  if (row.progress == nullptr || !has_progress_signs(row.selection, matrix, row.member)) return;
+  const Words id = digits(row.member.id.value());
+  const float top = row.area.bottom() + matrix.disk + 3;
+  const Pen match = ui.medium(matrix.text_size(), ui.theme().good);
+  const Pen next = ui.medium(matrix.text_size(), ui.theme().accent);
+  const float y = top + 3 * matrix.scale + next.size / 2;
+  const float tip =
+      matrix.x(std::clamp(row.progress->next, matrix.first, matrix.last + 1)) + 0.5F * next.size;
+  const float head = 0.6F * next.size;
+  if (tip < row.area.x || tip > row.area.right()) return;  // scrolled out of view
+  line(ui.list(), {tip, top + head / 2}, {tip, top + 1.1F * next.size}, next.color, 3);
+  arrow_head(ui.list(), {tip, top}, {0, -1}, head, next.color);
+  ui.region("progress.next." + id, box_around({tip, y}, {head, head}));
+  draw_text(ui.list(), next, {tip + head, y},
+            first_that_fits(next, {"next"}, row.area.right() - tip - head));
+  if (row.progress->match < matrix.first) return;
+  const Rect cells = common(matrix.cells(row.area, matrix.first, row.progress->match), row.area);
+  const Rect bar{cells.x, top, cells.w, 3 * matrix.scale};
+  fill(ui.list(), bar, match.color, bar.h / 2);
+  ui.region("progress.match." + id, bar);
+  draw_text(ui.list(), match, {bar.right(), y}, first_that_fits(match, {"match"}, bar.w), Align::Right);
+}
+
 void draw_row_numbers(const LogRow& row, const MemberView* leader, Ui& ui) {
   const LogMatrix& matrix = row.matrix;
   const MemberView& member = row.member;
   const Words id = digits(member.id.value());
-  const float size = matrix.row < 18 ? matrix.text_size() : type::kBody;
+  const float size = matrix.row < 18 ? matrix.text_size() : type::kBody * matrix.scale;
   const Rect commit{row.area.right(), row.area.y, matrix.commit, row.area.h};
   if (matrix.commit > 0) {
     draw_text(ui.list(), ui.medium(size, ui.theme().text), commit.center(),
@@ -87,9 +136,9 @@ void draw_row_numbers(const LogRow& row, const MemberView* leader, Ui& ui) {
   Rect next = both;
   const Rect match = next.cut_left(both.w / 2);
   if (has_columns) {
-    const Pen pen = ui.semibold(matrix.row < 26 ? size : type::kLarge * matrix.scale, ui.theme().text);
-    draw_text(ui.list(), pen, match.center(), digits(progress.match.value()), Align::Center);
-    draw_text(ui.list(), pen, next.center(), digits(progress.next.value()), Align::Center);
+    const raft::ProgressView& before = progress_before(row, *leader);
+    draw_progress_index(row, before.match, progress.match, match, ui);
+    draw_progress_index(row, before.next, progress.next, next, ui);
   } else {
     draw_text(ui.list(), is_behind ? ui.medium(size, ui.theme().text) : muted, both.center(),
               digits(progress.match.value()) + " · " + digits(progress.next.value()), Align::Center);
@@ -147,7 +196,7 @@ float draw_note_ghosts(const LogRow& row, std::span<const EntryView> ghosts, flo
   for (const EntryView& ghost : ghosts) {
     Rect cell = matrix.cells(row.area, ghost.index, ghost.index);
     cell.x = x - 6;
-    draw_ghost(ui, ghost, cell, matrix.text_size());
+    draw_ghost(ui, row.member, ghost, cell, matrix.text_size());
     ui.region("replaced." + digits(row.member.id.value()) + "." + digits(ghost.index.value()), cell);
     x += matrix.column;
   }
@@ -311,6 +360,7 @@ void draw_log_table(const Frame& frame, const Selection& selection, Ui& ui, cons
     const LogRow row = row_in(frame, selection, matrix, decision, i);
     const Faded faded(ui, strength(row.member));
     draw_row_numbers(row, leader, ui);
+    draw_progress_signs(row, ui);
     if (matrix.values > 0 && knows_values(frame, row.member)) draw_values(row, ui);
   }
   ImGui::PushClipRect(im(matrix.clip.min()), im(matrix.clip.max()), true);

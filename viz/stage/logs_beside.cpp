@@ -46,7 +46,7 @@ void draw_row_servers(const Stage& logs) {
       continue;
     }
     draw_server_shape(logs.ui, shape, logs.at[i], logs.radius, member.status.hard_state.term);
-    draw_server_name(logs.ui, shape, name, {}, logs.at[i], logs.radius);
+    draw_server_name(logs.ui, shape, name, {}, logs.at[i], logs.radius, logs.min_name_size());
   }
 }
 

@@ -93,7 +93,8 @@ float width_of_longest_text(const Frame& frame) {
 
 // Wide enough for a text and its term, up to a limit. A low cell has them side by side.
 float wanted_column(const LogMatrix& matrix, float text, bool is_wide) {
-  if (matrix.lane == 0 || matrix.row <= 36) return std::clamp(text + 64, 76.0F, is_wide ? 170.0F : 110.0F);
+  if (matrix.lane == 0 || matrix.row <= 36 * matrix.scale)
+    return std::clamp(text + 64, 76.0F, is_wide ? 170.0F : 110.0F) * matrix.scale;
   return (is_wide ? std::clamp(text + 28, 76.0F, 132.0F) : std::clamp(text + 28, 60.0F, 96.0F)) *
          (is_wide && matrix.row > 50 ? 1.3F : 1.15F) * matrix.scale;
 }
@@ -184,10 +185,13 @@ void measure_columns(const Frame& frame, const Selection& selection, const Decis
     return width;
   };
   // Only a simulation knows a leader's match and next indexes.
-  if (matrix.lane > 0 && selected_leader(frame, selection) != nullptr) {
+  if (matrix.lane > 0 && (selected_leader(frame, selection) != nullptr || shows_progress(selection))) {
     matrix.progress =
         area.w >= 2.4F * kProgressColumns * matrix.scale ? kProgressColumns * matrix.scale : 92;
-    const float from_notes = std::clamp(matrix.tail - 30, 0.0F, matrix.progress);
+    // The arrow of nextIndex may point after the longest log.
+    const float min_tail =
+        shows_progress(selection) && is_wide ? 56 * matrix.scale : std::min(matrix.tail, 30.0F);
+    const float from_notes = std::min(matrix.tail - min_tail, matrix.progress);
     matrix.tail -= from_notes;
     room -= matrix.progress - from_notes;
   } else if (frame.cluster != nullptr) {

@@ -52,6 +52,15 @@ Words cause_of_loss(const MemberView& member) {
   return crash != nullptr && crash->has_torn_tail ? "torn in the crash" : "lost in the crash";
 }
 
+// "6 entries ", or nothing if all are `drawn`.
+Words count_of_losses(const MemberView& member, std::size_t drawn) {
+  const std::size_t harmed = member.harm.lost.size();
+  const std::uint64_t count =
+      harmed > 0 ? harmed : member.past.ghosts.back().index + 1 - member.past.first_lost;
+  if (harmed == kMaxLost) return digits(count) + "+ entries ";
+  return count > std::max<std::size_t>(drawn, 1) ? digits(count) + " entries " : Words();
+}
+
 LogNote loss_note(const MemberView& member, const Theme& theme) {
   using Kind = lab::LogChange::Kind;
   const LogPast& past = member.past;
@@ -162,12 +171,11 @@ const ReadView* shown_read(const MemberView& member) {
   return nullptr;
 }
 
-Words count_of_losses(const MemberView& member, std::size_t drawn) {
-  const std::size_t harmed = member.harm.lost.size();
-  const std::uint64_t count =
-      harmed > 0 ? harmed : member.past.ghosts.back().index + 1 - member.past.first_lost;
-  if (harmed == kMaxLost) return digits(count) + "+ entries ";
-  return count > std::max<std::size_t>(drawn, 1) ? digits(count) + " entries " : Words();
+Words loss_in_brief(const MemberView& member, std::size_t drawn) {
+  const bool is_overwritten = member.past.loss == lab::LogChange::Kind::Overwritten;
+  return count_of_losses(member, drawn) + (!member.harm.lost.empty() ? Words(member.harm.how)
+                                           : is_overwritten          ? cause_of_loss(member)
+                                                                     : Words("lost"));
 }
 
 Words loss_in_words(const MemberView& member, std::size_t drawn) {

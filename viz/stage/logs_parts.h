@@ -69,6 +69,10 @@ void measure_columns(const Frame& frame, const Selection& selection, const Decis
                      const Rect& area, LogMatrix& matrix);
 // The leader that is selected, or that has sent or will get the selected message. Null if there is none.
 const MemberView* selected_leader(const Frame& frame, const Selection& selection);
+// Whether an answer shows the leader's matchIndex and nextIndex for all followers.
+inline bool shows_progress(const Selection& selection) {
+  return selection.guide.shows(lab::StageDetail::Progress);
+}
 // From this width on, matchIndex and nextIndex have a column each.
 inline constexpr float kProgressColumns = 172;
 // Divides the whole of the Logs tab.
@@ -77,6 +81,12 @@ LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui&
 // The entries that a log has lost: the committed ones, or else the recent ones.
 inline const std::vector<EntryView>& ghosts_of(const MemberView& member) {
   return member.harm.lost.empty() ? member.past.ghosts : member.harm.lost;
+}
+// Whether matchIndex and nextIndex are also marked under this log. Its lost entries have the first claim to that room.
+inline bool has_progress_signs(const Selection& selection, const LogMatrix& matrix,
+                               const MemberView& member) {
+  return shows_progress(selection) && matrix.has_pointers() && ghosts_of(member).empty() &&
+         member.status.progress.empty();
 }
 // disks.cpp. With the entries that a recent crash has torn or lost.
 raft::Index last_on_disk(const MemberView& member);
@@ -117,13 +127,13 @@ float end_of_row(const LogRow& row);
 // An entry in its log, with its marks and its tooltip. `size`: as for draw_cell().
 void draw_log_cell(const Frame& frame, const Selection& selection, Ui& ui, const MemberView& member,
                    const EntryView& entry, const Rect& cell, float size);
-// The same for an entry that the log no longer has. It is struck out.
-void draw_ghost(Ui& ui, const EntryView& ghost, const Rect& cell, float size);
+// The same for one of ghosts_of(member). It is struck out, unless it is only missing: the log may never have had it.
+void draw_ghost(Ui& ui, const MemberView& member, const EntryView& ghost, const Rect& cell, float size);
 // What has become of ghosts_of(member): "overwritten", or "6 entries overwritten" if fewer than these are `drawn`.
 // REQUIRES: there is one.
 Words loss_in_words(const MemberView& member, std::size_t drawn = 1);
-// The first part of that: "6 entries ", or nothing.
-Words count_of_losses(const MemberView& member, std::size_t drawn);
+// The same for little room.
+Words loss_in_brief(const MemberView& member, std::size_t drawn);
 
 // Whether ghosts_of(member) were unsynced entries. A disk on the stage shows those instead.
 inline bool has_only_lost_in_crash(const MemberView& member) {

@@ -4,6 +4,7 @@
 
 #include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
+#include "viz/frame/marks/harm.h"
 #include "viz/stage/logs_parts.h"
 
 namespace raftarium::viz {
@@ -97,7 +98,8 @@ void draw_ghosts(const LogRow& row, Ui& ui) {
     const Rect cell = row.matrix.cells(row.area, ghost.index, ghost.index);
     if (!is_in_view(row, cell)) continue;
     ui.region(region_of("ghost.", row, ghost.index), cell);
-    if (ghost.index > row.member.status.last_index) draw_ghost(ui, ghost, cell, size_in(row, cell));
+    if (ghost.index > row.member.status.last_index)
+      draw_ghost(ui, row.member, ghost, cell, size_in(row, cell));
   }
 }
 
@@ -198,7 +200,12 @@ void draw_log_cell(const Frame& frame, const Selection& selection, Ui& ui, const
                   ui);
 }
 
-void draw_ghost(Ui& ui, const EntryView& ghost, const Rect& cell, float size) {
+void draw_ghost(Ui& ui, const MemberView& member, const EntryView& ghost, const Rect& cell, float size) {
+  if (member.harm.how == kMissing) {
+    draw_missing_cell(ui, ghost, cell, size);
+    if (points_at(ui, cell)) explain_entry(ghost, "Committed, but missing from this log.", ui);
+    return;
+  }
   draw_lost_cell(ui, ghost, cell, size);
   if (points_at(ui, cell)) explain_entry(ghost, "This log no longer has it.", ui);
 }

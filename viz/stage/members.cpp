@@ -108,7 +108,8 @@ void draw_members(const Stage& stage, const Hovered& hovered) {
                              : member.known.term ? digits(term.value())
                                                  : "?";
     if (!stage.has_name_beside(i))
-      draw_server_name(ui, shape, server_name(stage.frame, member.id), term_words, at, r);
+      draw_server_name(ui, shape, server_name(stage.frame, member.id), term_words, at, r,
+                       stage.min_name_size());
     ui.reachable("member." + digits(member.id.value()),
                  {at.x - r * 0.6F, at.y - r * 0.6F, r * 1.2F, r * 1.2F}, reach_of(stage, r));
   }

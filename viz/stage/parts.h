@@ -96,6 +96,8 @@ struct StageKept {
   std::vector<std::size_t> seat;  // of each server
   bool rows = false;
   bool has_disks = false;
+  bool is_in_hall = false;
+  float scale = 0;           // of `plate`
   std::size_t plates = 0;    // the kind of `plate`: full, brief, or with notes
   std::uint64_t glides = 0;  // how often the servers have moved
   std::vector<Vec2> from;    // where they were before; empty: they do not glide
@@ -113,6 +115,7 @@ struct StageKept {
   OfferBar bar;
   std::optional<sim::ClientMessage> client_message;  // that was clicked; the bar has its buttons
   double pointer_rests_s = 0;
+  raft::NodeId figure_server;  // whose log the figure of compaction shows
 };
 
 // A text that has requested a place.
@@ -241,7 +244,8 @@ struct Stage {
   bool rows = false;
   // With enough room, a panel has two stages: the ring without cells, and beside it the rows with only the logs.
   enum class Half : std::uint8_t { Whole, Ring, Logs } half = Half::Whole;
-  Rect panel = area;  // of both halves
+  Rect panel = area;  // of both halves, and the figure
+  Rect figure{};      // beside or below `area`; usually empty
   bool shows_disks = false;
   float plain_radius = 0;
   float radius = 0;  // with zoom
@@ -278,6 +282,8 @@ struct Stage {
   // Unless a text refers to their indexes and terms, the ring's cells leave out what the server's words say.
   bool has_brief_cells() const { return !selection.guide.is_answer() && !selection.guide.is_lesson(); }
   float scale() const { return small / type::kBody; }
+  bool is_in_hall() const { return selection.presenting && !ui.narrow(); }
+  float min_name_size() const { return is_in_hall() ? small : 0; }
   // Converts a position in the area to one on the screen, and back.
   Vec2 seen(Vec2 place) const {
     return area.center() + (place - area.center()) * selection.stage.zoom + selection.stage.pan;
@@ -339,6 +345,11 @@ Rect area_of_logs(const Frame&, const Selection&, const Rect& panel, const Stage
 Stage lay_out_logs_beside(const Stage& ring);  // REQUIRES: ring.half is Ring.
 void draw_logs_beside(const Stage& logs);
 void click_on_logs_beside(const Stage& logs);
+
+// figures.cpp, roles.cpp. Takes the room for an answer's figure off `area`. Empty if there is no figure, or no room.
+Rect cut_figure(const Frame&, const Selection&, Rect& area);
+void draw_figure(const Stage& stage);
+void draw_roles(const Stage& stage, const Rect& area, float size);  // `size`: of its type
 
 // outlook.cpp. 0 unless it is the open board.
 float width_of_outlook(const Stage& stage);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 
 #include "viz/frame/find.h"
 #include "viz/frame/stored_log.h"
@@ -152,6 +153,22 @@ void add_leaders_pointers(Stage& stage, std::size_t i, const MemberView& leader)
                 stage.ui.theme().text);
 }
 
+// On a grid, as far as they are near enough to seem to mean `cells`. A phone's ring often has no other room.
+void add_places_near(const Stage& stage, const Rect& cells, Vec2 size, Passing<Vec2>& places) {
+  constexpr int kSteps = 10;
+  constexpr float kMaxDistance = 64;
+  const auto first = static_cast<std::ptrdiff_t>(places.size());
+  for (int x = -kSteps; x <= kSteps; ++x) {
+    for (int y = -kSteps; y <= kSteps; ++y) {
+      const Vec2 at = cells.center() + Vec2{10 * static_cast<float>(x), 7 * static_cast<float>(y)};
+      if (distance_to(cells.center(), box_around(at, size)) < kMaxDistance * stage.scale())
+        places.push_back(at);
+    }
+  }
+  const auto rank = [&](Vec2 at) { return std::tuple(length(at - cells.center()), at.y, at.x); };
+  std::sort(places.begin() + first, places.end(), [&](Vec2 a, Vec2 b) { return rank(a) < rank(b); });
+}
+
 // Beside `cells`, of which there are `drawn`. In the ring it may also be above or below them, or beside the plate.
 void add_loss_label(Stage& stage, std::size_t i, const Rect& cells, std::size_t drawn) {
   const MemberView& member = stage.frame.members[i];
@@ -173,9 +190,10 @@ void add_loss_label(Stage& stage, std::size_t i, const Rect& cells, std::size_t 
                           {cells.center().x, plate.bottom() + 3 + size.y / 2},
                           {cells.center().x, plate.y - 3 - size.y / 2}})
       all.push_back(stage.placer.inside(box_around(at, size)).center());
+    if (!is_harm && stage.ui.narrow()) add_places_near(stage, cells, size, all);
     return all;
   };
-  const Words brief = count_of_losses(member, drawn) + (is_harm ? member.harm.how : "lost");
+  const Words brief = loss_in_brief(member, drawn);
   add_label(stage, {"lost." + digits(member.id.value()), 0, pen, text, brief},
             {is_harm ? "lost" : "overwritten", is_harm ? Priority::Harm : Priority::Decision}, places);
 }
@@ -288,7 +306,7 @@ void draw_pointers(const Stage& stage) {
   const auto draw = [&](const MemberView& member, const EntryView& entry, const Rect& cell) {
     if (cell.empty()) return;
     const Words which = digits(member.id.value()) + "." + digits(entry.index.value());
-    draw_ghost(stage.ui, entry, cell, stage.small);
+    draw_ghost(stage.ui, member, entry, cell, stage.small);
     stage.ui.region("ghost." + which, cell);
     stage.ui.region("replaced." + which, cell);
   };

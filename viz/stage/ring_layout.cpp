@@ -182,7 +182,7 @@ RingLayout lay_out_ring(const RingRoom& room) {
   below_buttons.cut_top(std::max({room.area.y, room.buttons.bottom(), room.client.bottom()}) - room.area.y);
   // Beside the top seat, a high plate would seem to be its neighbour's, or lie in the way of the clients.
   const bool allows_all_beside = room.plate.y <= kHighPlate || room.area.w > 2.2F * room.area.h;
-  const auto first = static_cast<int>(max_server_radius(room.servers, room.area));
+  const auto first = static_cast<int>(room.growth * max_server_radius(room.servers, room.area));
   for (int radius = first; static_cast<float>(radius) >= kMinRingRadius; radius -= 1 + radius / 16) {
     const auto r = static_cast<float>(radius);
     // Plates beside the ring's flanks, or else none beside it, or more and more in a low area.

@@ -20,6 +20,7 @@ struct RingRoom {
   Rect client{};
   Vec2 plate{};
   std::size_t servers = 0;
+  float growth = 1;  // of the servers beyond max_server_radius(), as far as they fit
   friend bool operator==(const RingRoom&, const RingRoom&) = default;
 };
 

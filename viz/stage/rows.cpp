@@ -12,10 +12,11 @@ namespace {
 constexpr float kWideRows = 620;  // from this width on, the words stand beside the logs, and not above them
 constexpr float kMaxPitch = 150;
 constexpr float kMaxRowHeight = 64;
-constexpr float kTwoLineRow = 38;  // a cell has its term above its value
-constexpr float kUnderRow = 30;    // for a pointer or a lost entry
-constexpr float kMinDisk = 21;     // with the gap above it
-constexpr float kWordsLine = 19;   // with room for a mark around the cells below
+constexpr float kTwoLineRow = 38;      // a cell has its term above its value
+constexpr float kUnderRow = 30;        // for a pointer or a lost entry
+constexpr float kMinUnderRow = 24.1F;  // the least for LogMatrix::has_pointers()
+constexpr float kMinDisk = 21;         // with the gap above it
+constexpr float kWordsLine = 19;       // with room for a mark around the cells below
 
 // Only the scroll bar is a window of its own, so that the stage keeps the pointer.
 void scroll_rows(Stage& stage) {
@@ -51,10 +52,12 @@ float measure_rows(const Stage& stage, const Rect& rest, LogMatrix& matrix) {
   matrix.disk =
       has_disks ? std::floor(std::clamp((matrix.pitch - above) * 0.32F, kMinDisk, 40 * scale)) : 0;
   const float free = matrix.pitch - above - matrix.disk;
-  const float under =
-      free >= (has_disks ? kTwoLineRow + 25 : kUnderRow + 20) * scale ? kUnderRow * scale : 0;
+  // Presentation mode gives the cells all that the pointers can spare.
+  const float gap = stage.is_in_hall() ? kMinUnderRow : kUnderRow;
+  const float under = free >= (has_disks ? kTwoLineRow + 25 : gap + 20) * scale ? gap * scale : 0;
+  const float air = stage.is_in_hall() ? 0 : (free - under) / 8;
   matrix.row = std::floor(std::min(free - under -
-                                       (under > 0   ? (free - under) / 8
+                                       (under > 0   ? air
                                         : has_disks ? free / 6
                                                     : 0),
                                    (above > 0 ? kTwoLineRow + 8
@@ -78,6 +81,9 @@ void reserve_row(Stage& stage, std::size_t i) {
       end_of_row({stage.frame, member, matrix, stage.selection, nullptr, row, stage.decision});
   stage.placer.reserve({row.x, row.y + 2, std::min(row.right(), end + 2) - row.x, row.h - 4});
   stage.placer.reserve({row.right(), row.y + 2, matrix.progress, row.h - 4});
+  if (has_progress_signs(stage.selection, matrix, member))
+    stage.placer.reserve(
+        {row.x, matrix.foot_of(i), row.w, std::min(matrix.below, kUnderRow * matrix.scale) - 2});
   stage.placer.reserve(stage.states[i].words);
   stage.placer.reserve(stage.states[i].disk);
   if (matrix.disk > 0 && member.process == Process::Crashed)
@@ -95,7 +101,11 @@ void arrange_rows(Stage& stage) {
   const bool is_wide = rest.w - width_of_outlook(stage) >= kWideRows && !is_half;
   const float buttons = std::max({stage.client.bottom(), stage.remove_server.bottom(),
                                   stage.disks_button.bottom(), stage.switcher.bottom()});
-  rest.cut_top(is_half ? kTouchTarget : std::max(buttons - rest.y, 8.0F));
+  // Beside the client alone, there is room for the line of indexes.
+  const bool shares_top = stage.is_in_hall() && is_wide && stage.switcher.empty() &&
+                          stage.remove_server.empty() && stage.disks_button.empty() &&
+                          count_client_buttons(stage) == 0;
+  rest.cut_top(is_half ? kTouchTarget : std::max(buttons - rest.y - (shares_top ? 22 * scale : 0), 8.0F));
   rest.cut_bottom(ImGui::GetStyle().ScrollbarSize + 2);
   if (const float width = is_half ? 0 : width_of_outlook(stage); width > 0) {
     if (is_wide && rest.h >= 300 * scale) rest.cut_top(60 * scale);  // for the promise
@@ -114,18 +124,21 @@ void arrange_rows(Stage& stage) {
   matrix.scale = scale;
   matrix.lane = is_half ? 12 : is_wide ? std::min(rest.w * 0.165F, 170 * scale) : rest.w * 0.11F;
   const float above = measure_rows(stage, rest, matrix);
-  stage.plain_radius =
-      std::floor(std::clamp(std::min(matrix.pitch * 0.34F, (matrix.row + above) * 0.6F), 6.0F,
-                            is_wide   ? 32 * scale
-                            : is_half ? 19 * scale
-                                      : 17));
+  stage.plain_radius = std::floor(
+      std::clamp(stage.is_in_hall() ? matrix.pitch * 0.37F
+                                    : std::min(matrix.pitch * 0.34F, (matrix.row + above) * 0.6F),
+                 6.0F,
+                 is_wide   ? 32 * scale
+                 : is_half ? 19 * scale
+                           : 17));
   const float words = is_wide ? (matrix.pitch < 2 * kWordsLine * scale ? 190.0F : 8.2F * stage.font) : 0;
   const float server = std::max(2 * outer_radius(stage.plain_radius), 24.0F);
   matrix.names = matrix.lane + server + words + 10;
   matrix.margin = matrix.names - 46 * scale;
-  matrix.values = frame.cluster == nullptr || is_half || !stage.outlook.empty() ? 0
-                  : is_wide ? std::min(rest.w * 0.14F, 132 * scale)
-                            : 64;
+  matrix.values =
+      frame.cluster == nullptr || is_half || !stage.outlook.empty() || shows_progress(stage.selection) ? 0
+      : is_wide ? std::min(rest.w * 0.14F, 132 * scale)
+                : 64;
   measure_columns(frame, stage.selection, stage.decision,
                   {rest.x, rest.y, rest.w - (is_wide || is_half ? 8.0F : 0.0F), rest.h}, matrix);
   matrix.heading = matrix.top - above - matrix.header / 2;

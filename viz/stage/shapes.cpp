@@ -92,7 +92,7 @@ void draw_lease_ring(Ui& ui, Vec2 at, float r, float left) {
 }
 
 void draw_server_name(Ui& ui, const ServerShape& shape, std::string_view name, std::string_view term,
-                      Vec2 at, float r) {
+                      Vec2 at, float r, float min_size) {
   const Theme& theme = ui.theme();
   const Rgb color = is_filled(shape)                         ? kOnTerm
                     : shape.process == ProcessState::Crashed ? theme.muted
@@ -105,7 +105,8 @@ void draw_server_name(Ui& ui, const ServerShape& shape, std::string_view name, s
                                : type::kBody;
   // Long names are drawn smaller, and then cut.
   const float room = std::max(2 * r - 6, 18.0F);
-  Pen pen = ui.semibold(name.size() > 2 && r < 33 ? std::min(size, type::kLarge) : size, color);
+  Pen pen = ui.semibold(std::max(min_size, name.size() > 2 && r < 33 ? std::min(size, type::kLarge) : size),
+                        color);
   if (text_width(pen, name) > room) pen = ui.semibold(r >= 56 ? type::kTitle : type::kBody, color);
   const Words shown = name.size() > kShortName ? fitted_in_middle(pen, name, room) : Words(name);
   if (r < 17 || term.empty()) return draw_text(ui.list(), pen, at, shown, Align::Center);

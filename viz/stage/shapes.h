@@ -28,9 +28,9 @@ void draw_lease_ring(Ui& ui, Vec2 at, float r, float left);
 // How far a server's timer reaches, as a multiple of its radius. Arrows end there.
 inline constexpr float kServerReach = 1.27F;
 inline constexpr std::size_t kShortName = 4;  // characters; names this short are never shrunk
-// `term`: empty if it stands beside the server.
+// `term`: empty if it stands beside the server. `min_size`: of the type, as far as the name fits.
 void draw_server_name(Ui& ui, const ServerShape& shape, std::string_view name, std::string_view term,
-                      Vec2 at, float r);
+                      Vec2 at, float r, float min_size);
 
 // The colour of a message's term. A pre-vote has none, because its term is only a proposal. Nor has a rejection,
 // so that it stands out among other replies.

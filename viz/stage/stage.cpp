@@ -65,6 +65,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   const StageInput input =
       frame.read_only ? StageInput() : take_input(stage, logs ? &*logs : nullptr, commands);
   if (logs) draw_logs_beside(*logs);
+  draw_figure(stage);
   ImGui::PushClipRect(im(stage.area.min()), im(stage.area.max()), true);
   draw_sites(stage, input.hovered);
   draw_links(stage, input.hovered);

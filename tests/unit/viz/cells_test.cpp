@@ -103,8 +103,7 @@ TEST_SUITE("cells") {
         const Rect lost = screen.region("replaced.1.3");
         EXPECT(lost.center().x == doctest::Approx(screen.region("log.1.3").center().x));
         EXPECT(screen.words_in("replaced.1.3").find("y=0") != std::string::npos);
-        const std::string words = screen.words_in("lost.1");
-        EXPECT((words == "overwritten\n" || (size.x < 400 && words == "lost\n")));
+        EXPECT(screen.words_in("lost.1") == "overwritten\n");
         EXPECT(distance_to(lost.center(), screen.region("lost.1")) < 1.5F * lost.w);
         for (const std::string& fault : text_faults(screen.written())) EXPECT(fault == "");
       }

@@ -148,7 +148,7 @@ class HarmFinder {
       for (const auto* entries : {&other.harm.lost, &other.entries}) {
         for (const EntryView& entry : *entries) {
           if (entry.term < term && lacks_committed(leader, {entry.term, entry.index}))
-            add_lost(leader, entry, "missing");
+            add_lost(leader, entry, kMissing.data());
         }
       }
     }

@@ -2,11 +2,15 @@
 // Finds where a run's violations show: in which log, which value, which reply.
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "viz/frame/frame.h"
 
 namespace raftarium::viz {
+
+// Harm::how of committed entries without which a server has become the leader.
+inline constexpr std::string_view kMissing = "missing";
 
 inline constexpr std::size_t kMaxLost = 10;  // entries in Harm::lost
 

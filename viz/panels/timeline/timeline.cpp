@@ -48,6 +48,8 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
                    const Rect& area) {
   constexpr float kOneLane = 20;
   constexpr float kBelowLanes = 15;  // px for times and branches, at least
+  constexpr float kLowBand = 17;     // px for the actions
+  constexpr float kFootMargin = 4;   // px between the times and the window's edge
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
   fill(list, area, ink(theme.panel));
@@ -58,9 +60,10 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
 
   Rect below = area.inset(2, 0);
   below.cut_top(2);
-  const Rect band = below.cut_top(area.h < 64 ? 17 : 20);
+  below.cut_bottom(ui.narrow() ? 0 : kFootMargin);
+  const bool has_two = below.h - kLowBand - kBelowLanes >= kTwoLanes && leaders_overlap(frame, horizon);
+  const Rect band = below.cut_top(area.h < 64 || has_two ? kLowBand : 20);
   const float room = below.h - kBelowLanes;
-  const bool has_two = room >= kTwoLanes && leaders_overlap(frame, horizon);
   const Rect lanes = below.cut_top(has_two ? kTwoLanes : std::min(kOneLane, room)).inset(margin - 2, 0);
 
   const Pen pen = ui.regular(type::kSmall, theme.muted);

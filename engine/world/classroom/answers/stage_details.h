@@ -18,13 +18,18 @@ enum class StageDetail : std::uint8_t {
   Fields,
   Disks,
   Majorities,
-  Previous
+  Previous,
+  Roles,
+  Progress,
+  Uncommitted,
+  Compaction
 };
 
 // In the order of StageDetail.
-inline constexpr std::array kStageDetailNames{"client",      "timers",    "commits",    "commitIndex",
-                                              "lastApplied", "nextIndex", "matchIndex", "votes",
-                                              "fields",      "disks",     "majorities", "previous"};
+inline constexpr std::array kStageDetailNames{"client",      "timers",    "commits",     "commitIndex",
+                                              "lastApplied", "nextIndex", "matchIndex",  "votes",
+                                              "fields",      "disks",     "majorities",  "previous",
+                                              "roles",       "progress",  "uncommitted", "compaction"};
 
 struct StageDetails {
   std::uint64_t bits = 0;
