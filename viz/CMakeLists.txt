@@ -71,7 +71,8 @@ raftarium_module(
     app/activities/lesson_activity.cpp app/activities/level_activity.cpp app/activities/question_activity.cpp
     app/activities/round_card.cpp app/activities/search_activity.cpp app/activities/step_player.cpp
     app/activities/submission_activity.cpp app/activities/task_runner.cpp app/activities/turn_card.cpp
-    app/activities/replay.cpp app/activities/taken_over.cpp app/activities/welcome_activity.cpp
+    app/activities/answer_demonstration.cpp app/activities/replay.cpp app/activities/taken_over.cpp
+    app/activities/welcome_activity.cpp
     app/document/changed_settings.cpp app/document/document.cpp app/document/opener.cpp app/document/opening.cpp
     app/document/run_loader.cpp app/document/session_manager.cpp app/document/session_store.cpp app/document/sharing.cpp
     app/document/view_json.cpp app/document/view_manager.cpp app/document/workbench.cpp

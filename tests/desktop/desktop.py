@@ -294,6 +294,20 @@ def test_comes_back_with_its_assignment(open_window):
     desktop.until("the assignment", lambda s: "gallery.hand_in" in s["regions"])
 
 
+def test_fills_the_screen(open_window):
+    desktop = open_window(scenario("first_election"), "--paused")
+
+    def is_wide(width):
+        return lambda s: round(s["regions"]["panel.top_bar"][2] * s["scale"]) == width
+
+    desktop.xdotool("windowsize", desktop.window, 1000, 700)
+    desktop.until("a small window", is_wide(1000))
+    desktop.key("F11")
+    desktop.until("the whole screen", is_wide(1280))
+    desktop.key("F11")
+    desktop.until("the window again", is_wide(1000))
+
+
 def test_remembers_all_controls(open_window):
     desktop = open_window(scenario("first_election"), "--paused", all_controls=False)
     assert "settings.all" not in desktop.until("the suggestions", lambda s: "try.crash" in s["regions"])["regions"]

@@ -27,8 +27,8 @@ for (const [when, obstacle] of Object.entries(obstacles)) {
     await obstacle.prepare?.(page);
     await page.goto(origin, { waitUntil: 'commit' });
     const link = page.getByRole('link', { name: 'Read the chapters' });
-    const parts = [page.locator('#splash p', { hasText: obstacle.says }), page.getByText('A laboratory for Raft'),
-      page.getByRole('img', { name: 'Five servers' }), link];
+    const parts = [page.locator('#splash p', { hasText: obstacle.says }),
+      page.getByText('Raft keeps servers in agreement'), page.getByRole('img', { name: 'Five servers' }), link];
     for (const [width, height, colorScheme] of screens) {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ colorScheme });
@@ -45,6 +45,17 @@ for (const [when, obstacle] of Object.entries(obstacles)) {
     watched.complaints.length = 0; // the preloaded program was not used
   });
 }
+
+test('a way in that is pressed while the program loads opens when it has arrived', async ({ context, origin }) => {
+  const page = await (await context()).context.newPage();
+  const waiting = new Promise((resolve) => page.route('**/raftarium.wasm', resolve));
+  await page.goto(origin, { waitUntil: 'commit' });
+  const route = await waiting;
+  assert.equal(await page.getByRole('navigation', { name: 'Ways in' }).getByRole('link').count(), 3);
+  await page.getByRole('link', { name: 'Can you break Raft?' }).click();
+  await route.continue();
+  await page.waitForFunction(() => document.title.startsWith('Can you break'));
+});
 
 test('it names the version of the programs', async ({ folder }) => {
   const version = execFileSync(cli, ['--version'], { encoding: 'utf8' }).trim().split(' ')[1];

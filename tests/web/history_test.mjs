@@ -85,12 +85,22 @@ test('a teacher\'s tasks are there again, and a moment at which nothing was done
 
 test('back from the first round is the welcome screen', async ({ open }) => {
   const lab = await open('', small);
-  await lab.click('card.next');
+  await lab.click('welcome.invent');
   await lab.until('the first round', ({ view }) => view.answer === 'invent-copies');
   await lab.page.goBack();
   await lab.place('welcome.purpose');
   await lab.page.goForward();
   await lab.until('the round again', ({ view }) => view.answer === 'invent-copies');
+});
+
+test('the logo leads to the first screen, and Continue back to the cluster', async ({ open }) => {
+  const lab = await open('?scenario=first_election&t=600000&paused');
+  await lab.press('p');
+  await lab.click('home');
+  await lab.place('welcome.purpose');
+  assert.equal(new URL(lab.page.url()).search, '');
+  await lab.click('card.next');
+  await lab.until('the write', ({ frame, view }) => view.scenario === 'first_election' && frame.requests.length === 1);
 });
 
 test('files and logs have history entries too', async ({ open }) => {

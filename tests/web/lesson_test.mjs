@@ -81,7 +81,7 @@ test('a reader of the course returns to the welcome screen, which offers to cont
   // The ending's link changes no record. The first round is finished as in the story's own page.
   await lab.page.evaluate(() => localStorage.setItem('raftarium.lessons', 'answer:invent-copies'));
   await lab.open();
-  await lab.place('welcome.next');
+  await lab.place('card.next');
   assert.equal((await lab.view()).card.button, 'Continue');
   await lab.press('Enter');
   await lab.until('the next round', ({ view }) => view.answer === 'invent-commit');

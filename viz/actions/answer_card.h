@@ -3,14 +3,24 @@
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "classroom/catalog/course.h"
 #include "classroom/catalog/reading.h"
+#include "viz/actions/commands.h"
+#include "viz/actions/suggestions.h"
 
 namespace raftarium::viz {
+
+// An answer that plays by itself, after a press on "See".
+struct Demonstration {
+  const Mechanism* mechanism;
+  cmd::ResumeCluster back;
+  bool is_paused = false;
+};
 
 struct AnswerCard : classroom::AnswerPlace {
   classroom::AnswerPosition position{};                    // where its player is, or was left
@@ -21,6 +31,7 @@ struct AnswerCard : classroom::AnswerPlace {
   const lab::Answer* linked_from = nullptr;  // the course's answer whose text has led to this round
   lab::SheetRules acting{};                  // in the present step
   std::string friends_result{};              // on the ending, from a link: see classroom::result_of_story()
+  std::optional<Demonstration> demonstration{};
 
   bool is_ending() const { return is_built_in() && answer == classroom::ending_of(*chapter); }
   // The first round before the ending that is not among Chrome::followed, or null. REQUIRES: is_ending().
@@ -38,6 +49,7 @@ struct AnswerCard : classroom::AnswerPlace {
   }
   // The question, unless that is an ending which praises the wrong reader.
   std::string_view heading(const std::vector<std::string>& finished) const {
+    if (demonstration) return demonstration->mechanism->question;
     if (is_ending() && !friends_result.empty()) return "A friend has invented Raft";
     if (ends_board_only(finished)) return "Why Raft is hard to break";
     return answer->question;

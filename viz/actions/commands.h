@@ -121,6 +121,9 @@ struct OpenCourseItem { classroom::CourseItem item; bool on_first_path; };
 struct OpenLesson { std::string name; };
 struct OpenExercise { std::string name; bool asks_for_id = true; };
 struct OpenSession { std::size_t number; };  // in the store (session_store.h)
+struct GoHome {};  // to the first screen
+// Returns to the user's own cluster, which the undo history has.
+struct ResumeCluster { std::uint64_t serial = 0; bool plays = false; bool has_rows = false; };
 struct ChooseFiles {};
 struct ShareAssignment {};
 struct SetStudent { std::string id; };
@@ -129,7 +132,7 @@ struct SwitchStudent {};
 struct Submit { bool as_link = false; };
 using Opening = std::variant<OpenScenario, OpenExperiment, OpenAnswer, OpenLesson, OpenExercise, OpenSession,
                              ChooseFiles, ShareAssignment, SetStudent, CorrectStudent, SwitchStudent, Submit,
-                             FileCommand, OpenCourseItem, ShowMechanism>;
+                             FileCommand, OpenCourseItem, ShowMechanism, GoHome, ResumeCluster>;
 
 enum class CardButton : std::uint8_t { Next, Back, Leave, Hint, StartOver, GiveUp, ShowMe };
 struct ChooseAnswer { std::size_t index; };
@@ -140,7 +143,8 @@ using CardCommand = std::variant<CardButton, ChooseAnswer, WriteAnswer, GoToStep
 enum class ByHand : std::uint8_t { DeliverNext, DeliverAll, DropAll };  // with the messages that wait
 struct Undo {};
 struct Redo {};
-struct ToMoment { Direction direction; };  // that the scenario or the lesson comments on
+// That the scenario or the lesson comments on. `skips`: to the answer before or after this one.
+struct ToMoment { Direction direction; bool skips = false; };
 struct Share { bool dares = false; bool is_moment = false; };  // a puzzle without its solution; no replay
 struct ShareExercise { std::string file; std::string json; };  // saves it, and copies a link for students
 struct Export { std::string word; };  // of kExports (exports.h)

@@ -115,6 +115,8 @@ std::vector<Control> make_controls() {
               Needs::Nothing},
       Control{"palette", "Command palette …", "", text::kFindAction, "/", "Ctrl + K", Opens{"palette"},
               Needs::Nothing},
+      Control{"home", "Go to the first screen", "Home", "The first screen. Continue brings you back here.",
+              "", "", cmd::GoHome{}, Needs::Nothing},
       Control{"course", "Open the course", "Course",
               "The table of contents: answers, lessons and exercises.", "", "", Opens{"course"},
               Needs::Nothing},
@@ -213,7 +215,7 @@ std::span<const Control> controls() {
                            [](const Control& one) { return std::string_view(one.name) == "watch"; });
     for (std::size_t i = 0; i < kMechanisms.size(); ++i, ++at) {
       const Mechanism& one = kMechanisms.at(i);
-      at = all.insert(at, {one.control, one.command, one.label, one.point, "", "", cmd::ShowMechanism{i},
+      at = all.insert(at, {one.control, one.command, one.label, one.question, "", "", cmd::ShowMechanism{i},
                            Needs::FreePlay});
     }
     return all;

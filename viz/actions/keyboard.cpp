@@ -335,9 +335,9 @@ bool step_keys(const Selection& selection, CommandSink& commands) {
 // Keys of a presenter: next, previous, black screen and choices.
 bool remote_keys(Selection& selection, CommandSink& commands) {
   if (pressed(ImGuiKey_PageDown)) {
-    commands.steer(cmd::ToMoment{Direction::Forward});
+    commands.steer(cmd::ToMoment{Direction::Forward, held_with(ImGuiKey_PageDown, ImGuiMod_Shift)});
   } else if (pressed(ImGuiKey_PageUp)) {
-    commands.steer(cmd::ToMoment{Direction::Back});
+    commands.steer(cmd::ToMoment{Direction::Back, held_with(ImGuiKey_PageUp, ImGuiMod_Shift)});
   } else if (plain(ImGuiKey_B)) {
     selection.blank = true;
   } else {

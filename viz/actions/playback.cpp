@@ -54,6 +54,15 @@ lab::Resumable<> Playback::aim_in_parts(lab::Timeline copy, std::int64_t stop_us
   aim_ = Aim{stop_us, trial_s / std::clamp(trial_s, least_s, most_s), most_s};
 }
 
+std::string Playback::change_tempo(int steps) {
+  static constexpr std::array kTempos{"an eighth of the usual", "a quarter of the usual", "half the usual",
+                                      "the usual", "twice the usual"};
+  constexpr int kSlowest = -3;
+  tempo_ = std::clamp(tempo_ + steps, kSlowest, 1);
+  return std::string("The steps play at ") + kTempos.at(static_cast<std::size_t>(tempo_ - kSlowest)) +
+         " speed.";
+}
+
 void Playback::play_moves(lab::Timeline& timeline, std::int64_t to_us,
                           const std::function<void(std::int64_t)>& run_to) {
   if (!is_live()) return;
@@ -71,7 +80,7 @@ void Playback::play_moves(lab::Timeline& timeline, std::int64_t to_us,
 std::int64_t Playback::advance(double real_s, const lab::Timeline* timeline, std::int64_t stop_us,
                                const FocusTimer* focus_timer) {
   if (!playing_) return 0;
-  const double passed_s = std::clamp(real_s, 0.0, 0.25);
+  const double passed_s = std::ldexp(std::clamp(real_s, 0.0, 0.25), tempo_);
   played_s_ += passed_s;
   move_left_s_ = std::max(0.0, move_left_s_ - passed_s);
   if (shows_move()) return 0;

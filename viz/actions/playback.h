@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "lab/timeline/resumable.h"
@@ -58,6 +59,8 @@ class Playback {
   void set_speed(int speed);  // an index in kSpeeds, or kAutoSpeed
   // Goes to a faster or slower fixed speed.
   void change_speed(int steps) { set_speed(std::max(0, fixed_speed() + steps)); }
+  // Makes everything twice or half as fast for each step, automatic speed too. Returns a sentence about the result.
+  std::string change_tempo(int steps);
   // Changes a fixed speed so that an election with this timeout lasts about as long as a usual one.
   void fit_to(std::int64_t election_timeout_us);
   // Increases the speed until `left_us` of virtual time take at most `most_s` real seconds.
@@ -119,6 +122,7 @@ class Playback {
   double lingers_s_ = 0;
   double owed_us_ = 0;
   double played_s_ = 0;
+  int tempo_ = 0;  // as a power of two
   double move_left_s_ = 0;
   ReplayedMove last_move_;
 };

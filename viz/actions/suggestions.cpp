@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "classroom/catalog/course.h"
 #include "viz/actions/acts.h"
 #include "viz/frame/find.h"
 #include "viz/frame/marks/callouts.h"
@@ -87,12 +88,13 @@ Suggestions suggestions_for(const Frame& frame) {
   return all;
 }
 
-const Mechanism* next_mechanism(const Frame& frame, std::string_view scenario) {
-  for (std::size_t i = 1; i < kMechanisms.size(); ++i) {
-    const Mechanism& before = kMechanisms.at(i - 1);
-    if (scenario == before.scenario) return frame.time_us >= before.shown_us ? &kMechanisms.at(i) : nullptr;
+const Mechanism* next_mechanism(const Frame& frame, const Chrome& chrome) {
+  if (suggestions_for(frame).next != Suggestions::Next::Mechanism) return nullptr;
+  for (const Mechanism& one : kMechanisms) {
+    if (!chrome.is_done(classroom::CourseItem{classroom::CourseItem::Kind::Answer, one.answer}.key()))
+      return &one;
   }
-  return suggestions_for(frame).next == Suggestions::Next::Mechanism ? &kMechanisms.front() : nullptr;
+  return nullptr;
 }
 
 }  // namespace raftarium::viz

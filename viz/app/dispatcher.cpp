@@ -114,6 +114,7 @@ void Dispatcher::dispatch(const Steering& steering) {
       [&](const cmd::Move& wanted) { move([&] { seek(wanted); }); },
       [&](const cmd::ToMoment& to) {
         if (bench.shows_preview() || (bench.view() != View::Watch && !bench.is_led())) return;
+        if (to.skips) return bench.activity().skip(to.direction);
         if (to.direction == Direction::Forward && bench.activity().takes_remote()) return;
         if (to.direction == Direction::Back && highlights_last_option(bench))
           return bench.activity().back();
@@ -123,6 +124,10 @@ void Dispatcher::dispatch(const Steering& steering) {
         });
       },
       [&](const cmd::Pace& pace) {
+        // An answer has no control for the speed, and its steps have no fixed one.
+        if (const auto* change = std::get_if<cmd::ChangeSpeed>(&pace);
+            change && bench.selection().guide.is_answer())
+          return bench.say(bench.playback().change_tempo(change->steps), false);
         if (!std::holds_alternative<cmd::TogglePlay>(pace) || !waits_for_answer(bench))
           bench.screen().control_playback(pace);
       },
@@ -180,7 +185,7 @@ void Dispatcher::open(const cmd::Opening& command) {
   match(
       command, [&](const cmd::OpenScenario& open) { notices.report(to_.opener.open_built_in(open.name)); },
       [&](const cmd::ShowMechanism& show) {
-        notices.report(to_.opener.show_mechanism(kMechanisms.at(show.index)));
+        notices.report(to_.answers.demonstrate(kMechanisms.at(show.index)));
       },
       [&](const cmd::OpenExperiment& open) {
         notices.report(to_.views.open_experiment(open.name, open.name));
@@ -195,6 +200,10 @@ void Dispatcher::open(const cmd::Opening& command) {
       [&](const cmd::OpenSession& open) {
         static_cast<void>(
             to_.bench.opening().begin(to_.opener.resume(open.number)));  // it reports by itself
+      },
+      [&](const cmd::GoHome&) { to_.tasks.go_home(to_.appearance.reduced_motion()); },
+      [&](const cmd::ResumeCluster& own) {
+        notices.report(to_.bench.opening().begin(to_.sessions.resume(own)));
       },
       [&](const cmd::ChooseFiles&) {
         if (to_.host.choose_files) to_.host.choose_files();

@@ -15,7 +15,7 @@ namespace raftarium::viz {
 
 // The scenario, lesson or exercise that is open, in the words of a link.
 struct Opened {
-  const char* kind;  // "scenario", "answer", "lesson" or "exercise"
+  const char* kind;  // "scenario", "answer", "lesson" or "exercise"; "home" for the first screen
   std::string name;
   std::size_t place = 0;  // number of its session in the store (session_store.h); 0: it has none yet
   std::string brings{};   // end of a link to it: lessons and exercises that are not built in

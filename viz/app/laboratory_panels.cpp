@@ -53,7 +53,7 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
                    : run->is_round()      ? Sight::Player::Round
                    : run->control.empty() ? Sight::Player::Run
                                           : Sight::Player::RunAndControl;
-    sight.hall = bench_.selection().presenting;
+    sight.hall = bench_.selection().presenting || bench_.selection().answer->demonstration;
     if (sight.player != Sight::Player::Round) return;
     sight.round_part = part_of_round(*bench_.chrome().card);
     sight.answer = bench_.selection().answer->has_protocol();

@@ -138,18 +138,41 @@ void Window::tell_news() {
 WindowSize Window::size() const {
   WindowSize units;
   glfwGetWindowSize(handle_, &units.width, &units.height);
+  if (windowed_) units = windowed_->size;
   return times(units, 1 / units_per_interface_pixel(handle_));
 }
 
 bool Window::is_maximized() const { return glfwGetWindowAttrib(handle_, GLFW_MAXIMIZED) == GLFW_TRUE; }
 
 std::optional<WindowPosition> Window::position() const {
+  if (windowed_) return windowed_->position;
   WindowPosition at;
   glfwGetError(nullptr);  // clears an earlier error
   if_supported([&] { glfwGetWindowPos(handle_, &at.x, &at.y); });
   if (glfwGetError(nullptr) != GLFW_NO_ERROR || glfwGetWindowAttrib(handle_, GLFW_ICONIFIED) == GLFW_TRUE)
     return std::nullopt;
   return at;
+}
+
+// On the monitor that has the window's middle, in its present video mode.
+void Window::toggle_full_screen() {
+  if (const std::optional<Placement> last = std::exchange(windowed_, std::nullopt)) {
+    return if_supported([&] {
+      glfwSetWindowMonitor(handle_, nullptr, last->position.x, last->position.y, last->size.width,
+                           last->size.height, GLFW_DONT_CARE);
+    });
+  }
+  Placement now{position().value_or(WindowPosition()), {}};
+  glfwGetWindowSize(handle_, &now.size.width, &now.size.height);
+  GLFWmonitor* monitor =
+      monitor_at({now.position.x + now.size.width / 2, now.position.y + now.size.height / 2});
+  if (monitor == nullptr) monitor = glfwGetPrimaryMonitor();
+  const GLFWvidmode* const mode = monitor != nullptr ? glfwGetVideoMode(monitor) : nullptr;
+  if (mode == nullptr) return;
+  windowed_ = now;
+  glfwSetWindowAttrib(handle_, GLFW_AUTO_ICONIFY,
+                      GLFW_FALSE);  // a lecturer may use another monitor meanwhile
+  glfwSetWindowMonitor(handle_, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
 }
 
 void Window::fit_monitor(std::optional<WindowPosition> position, bool maximized) {
@@ -228,6 +251,7 @@ void Window::listen_to_input() {
   glfwSetKeyCallback(handle_, [](GLFWwindow* w, int key, int scancode, int action, int mods) {
     if (!of(w).came_in(action)) return;
     ImGui_ImplGlfw_KeyCallback(w, key, scancode, action, mods);
+    if (action == GLFW_PRESS && key == GLFW_KEY_F11) of(w).toggle_full_screen();
     const int command = ImGui::GetIO().ConfigMacOSXBehaviors ? GLFW_MOD_SUPER : GLFW_MOD_CONTROL;
     if (action != GLFW_PRESS || (mods & command) == 0 || (mods & GLFW_MOD_ALT) != 0)
       return;  // AltGr is Ctrl + Alt

@@ -70,6 +70,7 @@ class Window {
 
  private:
   static Window& of(GLFWwindow* handle);
+  void toggle_full_screen();
   void listen_to_input();
   void listen_to_system();
   // Returns false for input that is to be ignored.
@@ -87,6 +88,11 @@ class Window {
   Hooks hooks_;
   std::vector<std::function<bool()>> jobs_;
   std::string title_ = "Raftarium";
+  struct Placement {
+    WindowPosition position;
+    WindowSize size;  // in the units of the window system
+  };
+  std::optional<Placement> windowed_;  // set while it fills the screen
   bool is_closed_ = false;
   bool is_blocked_ = false;
   double last_s_ = 0;  // time of the last picture

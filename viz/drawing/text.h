@@ -10,7 +10,6 @@
 namespace raftarium::viz::text {
 
 // The first visit
-inline constexpr const char* kPurpose = "Raft keeps servers in agreement, even when some of them fail.";
 inline constexpr const char* kInventRaft = "Invent Raft";
 inline constexpr const char* kPlayFreely = "Play freely";
 

@@ -140,7 +140,7 @@ void draw_card(const Card&, CommandSink&, Ui&, const Rect& area, bool has_button
 void draw_step_bar(const DockRoom&, const Layout&);
 // The pop-up with the course's table of contents.
 void draw_course(const Chrome&, Selection&, CommandSink&, Ui&);
-// The whole window on the first visit. REQUIRES: the card's shape is Welcome.
+// The first screen. REQUIRES: the card's shape is Welcome.
 void draw_welcome(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Rect& window);
 // The program's mark and name. `at`: their left end or their centre.
 void draw_brand(Ui&, Vec2 at, Align);

@@ -112,10 +112,10 @@ bool try_plate(const Stage& stage, RingRoom room, const Plate& plate, float disk
 // Presentation mode has less room than the usual screen, so the plates give way until the servers are as large as
 // there. An answer's logs keep at least two cells.
 bool try_large_servers(const Stage& stage, RingRoom room) {
-  constexpr float kGrowth = 1.25F;
+  constexpr float kGrowth = 1.22F;
   const bool is_half = stage.half == Stage::Half::Ring;
   if (!stage.is_in_hall() || !stage.sites.empty() || stage.shows_disks) return false;
-  const float wanted = max_server_radius(room.servers, room.area) * (is_half ? 1.08F : 0.95F);
+  const float wanted = max_server_radius(room.servers, room.area) * (is_half ? 1.03F : 0.95F);
   room.growth = kGrowth;
   const std::span<const Plate> plates = is_half ? std::span<const Plate>(kPlatesWithNotes).first(4)
                                                 : std::span<const Plate>(kPlates).first(4);

@@ -110,6 +110,7 @@ void draw_progress_signs(const LogRow& row, Ui& ui) {
   const Rect bar{cells.x, top, cells.w, 3 * matrix.scale};
   fill(ui.list(), bar, match.color, bar.h / 2);
   ui.region("progress.match." + id, bar);
+  if (tip < bar.right()) return;  // a faulty leader's arrow is in the way
   draw_text(ui.list(), match, {bar.right(), y}, first_that_fits(match, {"match"}, bar.w), Align::Right);
 }
 

@@ -54,7 +54,10 @@ float measure_rows(const Stage& stage, const Rect& rest, LogMatrix& matrix) {
   const float free = matrix.pitch - above - matrix.disk;
   // Presentation mode gives the cells all that the pointers can spare.
   const float gap = stage.is_in_hall() ? kMinUnderRow : kUnderRow;
-  const float under = free >= (has_disks ? kTwoLineRow + 25 : gap + 20) * scale ? gap * scale : 0;
+  const bool needs_pointers = stage.is_in_hall() && (stage.asks_for(StageDetail::CommitIndex) ||
+                                                     stage.asks_for(StageDetail::LastApplied));
+  const float under =
+      free >= (has_disks && !needs_pointers ? kTwoLineRow + 25 : gap + 20) * scale ? gap * scale : 0;
   const float air = stage.is_in_hall() ? 0 : (free - under) / 8;
   matrix.row = std::floor(std::min(free - under -
                                        (under > 0   ? air
@@ -102,9 +105,9 @@ void arrange_rows(Stage& stage) {
   const float buttons = std::max({stage.client.bottom(), stage.remove_server.bottom(),
                                   stage.disks_button.bottom(), stage.switcher.bottom()});
   // Beside the client alone, there is room for the line of indexes.
-  const bool shares_top = stage.is_in_hall() && is_wide && stage.switcher.empty() &&
-                          stage.remove_server.empty() && stage.disks_button.empty() &&
-                          count_client_buttons(stage) == 0;
+  const bool shares_top = stage.is_in_hall() && stage.selection.guide.is_answer() && is_wide &&
+                          stage.switcher.empty() && stage.remove_server.empty() &&
+                          stage.disks_button.empty() && count_client_buttons(stage) == 0;
   rest.cut_top(is_half ? kTouchTarget : std::max(buttons - rest.y - (shares_top ? 22 * scale : 0), 8.0F));
   rest.cut_bottom(ImGui::GetStyle().ScrollbarSize + 2);
   if (const float width = is_half ? 0 : width_of_outlook(stage); width > 0) {
@@ -124,13 +127,13 @@ void arrange_rows(Stage& stage) {
   matrix.scale = scale;
   matrix.lane = is_half ? 12 : is_wide ? std::min(rest.w * 0.165F, 170 * scale) : rest.w * 0.11F;
   const float above = measure_rows(stage, rest, matrix);
-  stage.plain_radius = std::floor(
-      std::clamp(stage.is_in_hall() ? matrix.pitch * 0.37F
-                                    : std::min(matrix.pitch * 0.34F, (matrix.row + above) * 0.6F),
-                 6.0F,
-                 is_wide   ? 32 * scale
-                 : is_half ? 19 * scale
-                           : 17));
+  stage.plain_radius = std::floor(std::clamp(
+      stage.is_in_hall() && !is_half ? matrix.pitch * 0.37F
+                                     : std::min(matrix.pitch * 0.34F, (matrix.row + above) * 0.6F),
+      6.0F,
+      is_wide   ? 32 * scale
+      : is_half ? 19 * scale
+                : 17));
   const float words = is_wide ? (matrix.pitch < 2 * kWordsLine * scale ? 190.0F : 8.2F * stage.font) : 0;
   const float server = std::max(2 * outer_radius(stage.plain_radius), 24.0F);
   matrix.names = matrix.lane + server + words + 10;

@@ -10,3 +10,16 @@
   }
   if (theme === 'light' || theme === 'dark') document.documentElement.setAttribute('data-theme', theme);
 })();
+
+// The first screen's ways in only change the address, so that the program goes on loading (link.mjs, catchUp()).
+(function () {
+  var root = document.documentElement;
+  root.toggleAttribute('data-linked', /\w=/.test(location.search.replace(/theme=/, '') + location.hash));
+  addEventListener('click', function (event) {
+    var way = event.target instanceof Element && event.target.closest('.ways a');
+    if (!way || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    history.pushState(null, '', way.getAttribute('href'));
+    event.preventDefault();
+    root.toggleAttribute('data-linked', true);
+  });
+})();

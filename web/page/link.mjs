@@ -156,8 +156,13 @@ export class Link {
     }
   }
 
-  // Called when a scenario, answer, lesson or exercise was opened (viz::Opened). Sets the link for a reload.
+  // Called when a scenario, a task or the first screen was opened (viz::Opened). Sets the link for a reload.
   opened(kind, name, place, brings, stays) {
+    if (kind === 'home') {
+      this.#enter(this.#set.replace('&', '?'), { welcomes: true });
+      this.#replaces = true;
+      return;
+    }
     const query = this.#query;
     const link = `?${kind}=${encodeURIComponent(name)}${this.#set}${brings}`;
     this.#toOwn = brings && link;

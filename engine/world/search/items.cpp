@@ -39,13 +39,19 @@ void add_answers(std::vector<Item>& items) {
     }
   }
   // The story is long, so it is not read before somebody opens it.
-  if (classroom::has_chapters())
-    items.push_back({Kind::Answer,
-                     "invent-copies",
-                     "Invent Raft",
-                     "Begin with one server, watch it fail, and add one rule at a time.",
-                     "?answer=invent-copies",
-                     {"Learn Raft from scratch", "A tutorial for beginners"}});
+  if (!classroom::has_chapters()) return;
+  items.push_back({Kind::Answer,
+                   "invent-attack",
+                   "Can you break Raft?",
+                   "Try to lose a saved write. Then switch off one rule.",
+                   "?answer=invent-attack",
+                   {"The open board"}});
+  items.push_back({Kind::Answer,
+                   "invent-copies",
+                   "Invent Raft",
+                   "Begin with one server, watch it fail, and add one rule at a time.",
+                   "?answer=invent-copies",
+                   {"Learn Raft from scratch", "A tutorial for beginners"}});
 }
 
 // What people search for, and the lessons, scenarios and exercises about it, whose titles do not say so.
@@ -53,7 +59,8 @@ struct GalleryTopic {
   const char* title;
   std::string_view names;  // each between two spaces
 };
-constexpr std::array<GalleryTopic, 5> kGalleryTopics{{
+constexpr std::array<GalleryTopic, 6> kGalleryTopics{{
+    {"Play freely", " new_cluster "},
     {"two leaders", " elections split_brain leader_without_quorum partial_partition leaders_of_one_term "},
     {"lost writes, data loss",
      " safe_writes disks lost_before_replication figure_8_overwritten lying_sync blank_return "},

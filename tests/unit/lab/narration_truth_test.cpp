@@ -405,7 +405,7 @@ TEST_CASE("an action on a message names its kind, its sender and its receiver") 
     {"when": {"message_sent": {"type": "MsgVoteResp", "from": "S3"}}, "do": "duplicate"},
     {"when": {"message_sent": {"type": "MsgHeartbeat", "to": "S2"}}, "do": "delay", "delay_us": 5000},
     {"when": {"message_sent": {"type": "MsgHeartbeatResp", "from": "S3", "nth": 30}}, "do": "deliver"})"),
-               {"S1's PreVote to S2 is expedited.", "A copy of S3's vote for S1 is sent.",
+               {"S1's PreVote to S2 is expedited. \n", "A copy of S3's vote for S1 is sent.",
                 "S1's heartbeat to S2 is delayed by 5 ms.",
                 "S3's reply to S1's heartbeat is expedited. It will still be lost.\n"});
 }

@@ -200,6 +200,11 @@ std::string BrowserTab::session_in(std::size_t place) {
 }
 
 void BrowserTab::opened(const Opened& now) {
+  if (std::string_view(now.kind) == "home") {
+    push({.address = assignment().empty() ? "" : '?' + assignment().substr(1), .id = ++ids_});
+    here().welcomes = replaces_ = true;
+    return;
+  }
   const std::string link =
       base::text('?', now.kind, '=', base::query_encoded(now.name), assignment(), now.brings);
   own_link_ = now.brings.empty() ? "" : link;

@@ -442,7 +442,7 @@ TEST_SUITE("by hand") {
   TEST_CASE(
       "the first action in an answer keeps the pause, ends the script, and one press returns to the step") {
     for (const char* link :
-         {"?answer=life-of-a-write&step=2&present", "?answer=two-leaders&step=1", "?answer=wal&step=2"}) {
+         {"?answer=life-of-a-write&step=2&present", "?answer=two-leaders&step=1", "?answer=wal&step=1"}) {
       CAPTURE(link);
       Asker reader(link);
       const std::uint64_t digest = reader.frame().digest;

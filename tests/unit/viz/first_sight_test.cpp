@@ -223,40 +223,78 @@ TEST_SUITE("first sight") {
     EXPECT_FALSE(find_link(visitor.frame(), raft::NodeId(4), raft::NodeId(5))->cut);
   }
 
-  TEST_CASE(
-      "one press shows each mechanism within twenty seconds, and Undo brings the user's cluster back") {
-    const std::map<std::string, std::vector<const char*>> points{
-        {"see.torn_write", {"the last record on its disk is torn", "cuts the torn tail", "has caught up"}},
-        {"see.snapshot", {"which S1 has compacted away", "installs a snapshot"}},
-        {"see.pre_vote", {"its term stays 1", "Its pre-votes have raised no term"}},
-        {"see.check_quorum", {"S1 cannot commit", "(CheckQuorum)"}},
-        {"see.read_index", {"cannot confirm that it still leads", "S1 steps down"}}};
+  TEST_CASE("each mechanism plays by itself, first the harm and then the cure, and one press returns") {
+    const std::map<std::string, std::pair<const char*, const char*>> endings{
+        {"see.torn_write",
+         {"told that its write is saved, but it is lost", "the client is told that it is saved"}},
+        {"see.snapshot", {"The logs only grow", "the logs stay short"}},
+        {"see.pre_vote", {"The client's write has to wait", "the client's write is saved"}},
+        {"see.check_quorum", {"The client waits", "tells it that x = 2 is saved"}},
+        {"see.read_index", {"the client gets the stale x = 1", "The client gets x = 2"}}};
     for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       FreePlayer visitor(size);
       visitor.click("stage.write");
       visitor.wait(1);
-      const std::uint64_t seed = visitor.frame().seed;
+      visitor.seconds_until([&] { return !visitor.frame().requests.front().open; });
+      visitor.app().set_playing(false);
+      for (visitor.draw(3); visitor.has("deliver_next"); visitor.draw(2))
+        visitor.app().seek(visitor.frame().time_us + 10'000);
+      const std::uint64_t digest = visitor.frame().digest;
       for (const Mechanism& mechanism : kMechanisms) {
         INFO(size.x, " ", std::string(mechanism.control));
         if (visitor.has("see")) visitor.click("see");
         visitor.click((size.x < 900 ? "see." : "") + std::string(mechanism.control));
-        double seconds = 0;
-        for (const char* words : points.at(mechanism.control))
-          seconds += visitor.seconds_until_caption(words, 20);
-        EXPECT(seconds <= 20);
+        const std::optional<Card>& card = visitor.app().workbench().chrome().card;
+        const auto [harm, cure] = endings.at(mechanism.control);
+        double seconds = visitor.seconds_until([&] { return card->harms; });
+        EXPECT(card->title.find(harm) != std::string::npos);
+        EXPECT(card->verdict.starts_with("First, without"));
+        for (const std::string& fault : text_faults(visitor.written()))
+          EXPECT_MESSAGE(fault.empty(), fault);
+        seconds += visitor.seconds_until([&] { return card->finishes; });
+        EXPECT(card->title.find(cure) != std::string::npos);
+        EXPECT(visitor.sentence_in("answer.question") == std::string(mechanism.question) + ' ');
+        EXPECT((seconds > 15 && seconds < 36));
+        if (std::getenv("RAFTARIUM_TRACE") != nullptr) MESSAGE(seconds);
+        visitor.click("answer.return");
+        visitor.draw(3);
+        EXPECT(visitor.frame().digest == digest);
+        EXPECT_FALSE(visitor.app().workbench().selection().stage.rows);
       }
-      visitor.click("transport.undo");
-      EXPECT(visitor.frame().seed == seed);
-      EXPECT(visitor.frame().requests.size() == 1);
     }
   }
 
-  TEST_CASE("the user can take a mechanism's run over") {
+  TEST_CASE("the user can pause a mechanism, take it over, and still return to their cluster") {
     FreePlayer visitor;
+    visitor.click("stage.write");
+    const std::uint64_t seed = visitor.frame().seed;
     visitor.click("see.pre_vote");
-    visitor.wait(1);
-    visitor.click("try.crash");
-    visitor.expect_caption("S1 crashes.", 1);
+    const std::optional<Card>& card = visitor.app().workbench().chrome().card;
+    for (const bool is_reading : {false, true}) {
+      visitor.seconds_until([&] { return card->waits != is_reading; });
+      visitor.click("transport.play");
+      const std::int64_t paused_us = visitor.frame().time_us;
+      visitor.wait(10);
+      EXPECT(visitor.frame().time_us == paused_us);
+      visitor.click("transport.play");
+      EXPECT(visitor.seconds_until([&] { return visitor.frame().time_us > paused_us; }) < 5);
+    }
+    visitor.act(about(sim::Command::Kind::Crash, raft::NodeId(1)));
+    EXPECT(visitor.sentence_in("caption.what").starts_with("S1 crashes."));
+    visitor.click("back_to_step");
+    visitor.draw(3);
+    visitor.click("answer.return");
+    visitor.draw(3);
+    EXPECT((visitor.frame().seed == seed && visitor.frame().members.size() == 5));
+    EXPECT(visitor.frame().requests.size() == 1);
+  }
+
+  TEST_CASE("the keyboard focus stays on a suggested fault") {
+    FreePlayer visitor;
+    visitor.app().ui().focus_on("try.crash");
+    visitor.draw(2);
+    visitor.key(ImGuiKey_Enter);
+    EXPECT(visitor.view("focus") == "try.undo_crash");
   }
 
   TEST_CASE("the blue button leads from a write to a crash, a catch-up, a partition and the mechanisms") {
@@ -278,21 +316,19 @@ TEST_SUITE("first sight") {
     visitor.expect_caption("cannot commit", 1);
     press_next(Next::Network, "try.undo_split");
     EXPECT(visitor.frame().islands.size() == 1);
+    const Chrome& chrome = visitor.app().workbench().chrome();
+    REQUIRE(visitor.seconds_until(
+                [&] { return next_mechanism(visitor.frame(), chrome) == kMechanisms.data(); }, 60) < 60);
+    visitor.click("see.torn_write");
     for (const Mechanism& mechanism : kMechanisms) {
-      const auto is_next = [&] {
-        return next_mechanism(visitor.frame(), visitor.view("scenario")) == &mechanism;
-      };
-      REQUIRE_MESSAGE(visitor.seconds_until(is_next, 60) < 60, std::string(mechanism.control));
-      visitor.click(mechanism.control);
+      visitor.draw(3);
+      EXPECT(visitor.view("answer") == mechanism.answer);
+      REQUIRE(visitor.seconds_until([&] { return chrome.card->finishes; }, 60) < 60);
+      visitor.click("card.next");
     }
-  }
-
-  TEST_CASE("a narrow window has the next mechanism beside the list of all five") {
-    FreePlayer visitor({900, 700});
-    visitor.click("see");
-    visitor.click("see.see.torn_write");
-    EXPECT(visitor.seconds_until([&] { return visitor.has("see.snapshot"); }, 60) < 60);
-    EXPECT((visitor.has("see") && !visitor.has("see.pre_vote")));
+    visitor.draw(3);
+    EXPECT(visitor.frame().members.size() == 5);
+    EXPECT(next_mechanism(visitor.frame(), chrome) == nullptr);
   }
 
   TEST_CASE("a suggestion or a request closes the bar at a server") {

@@ -102,7 +102,10 @@ const std::vector<MarkClaim> kMarkClaims{
      [](Facts f) { return f.n[0] <= f.before.last_index.value() && f.n[0] > f.message.index.value(); }},
     {"learns that entry # is committed",
      [](Facts f) {
-       return f.before.hard_state.commit.value() < f.n[0] && f.after.hard_state.commit.value() == f.n[0];
+       const bool still_waits = f.mark.told.why.find("waits until") != std::string::npos;
+       return f.before.hard_state.commit.value() < f.n[0] &&
+              (still_waits ? f.after.hard_state.commit.value() < f.n[0]
+                           : f.after.hard_state.commit.value() == f.n[0]);
      }},
     {"commits entry #. A majority",
      [](Facts f) {

@@ -125,7 +125,8 @@ TEST_SUITE("the stage in a room") {
 ## Why?
 **So.**
 ```raftarium
-{ "raftarium": 8, "duration": "1s", "cluster": { "members": 3, "pre_vote": true, "election_timeout": "10s",
+{ "raftarium": 8, "title": "A", "duration": "1s",
+  "cluster": { "members": 3, "pre_vote": true, "election_timeout": "10s",
   "own": { "S1": { "election_timeout": ["200ms", "200ms"] } } } }
 ```
 ```raftarium
@@ -179,8 +180,8 @@ TEST_SUITE("the stage in a room") {
       EXPECT(student.has("compaction.lit." + std::to_string(step)));
       const bool has_first_file = student.frame().members[0].storage.log->disk.exists("00000001.wal");
       EXPECT(has_first_file == (step < 3));
-      EXPECT((student.words_in("compaction.2").find("memory: 1–") != std::string::npos) == (step < 2));
-      EXPECT((student.words_in("compaction.3").find("disk: 1–") != std::string::npos) == has_first_file);
+      EXPECT((student.words_in("stage").find("memory: 1–") != std::string::npos) == (step < 2));
+      EXPECT((student.words_in("stage").find("disk: 1–") != std::string::npos) == has_first_file);
     }
   }
 

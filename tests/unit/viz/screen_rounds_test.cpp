@@ -569,9 +569,9 @@ The paper.
       Asker visitor("?scenario=first_election&paused", {1280, 800}, host_with_storage(stored));
       visitor.app().welcome();
       visitor.draw(3);
-      EXPECT(visitor.words_in("card.next") == (is_new ? "Invent Raft\n" : "Continue\n"));
-      EXPECT(visitor.words_in("welcome.next").starts_with(is_new ? "Ten rounds" : "Round 2 of 10"));
-      visitor.key(ImGuiKey_Enter);
+      EXPECT(visitor.has("card.next") == !is_new);
+      if (!is_new) EXPECT(visitor.words_in("card.next").starts_with("→\nContinue\nRound 2 of 10"));
+      is_new ? visitor.push("welcome.invent") : visitor.key(ImGuiKey_Enter);
       visitor.draw(3);
       EXPECT(visitor.view("answer") == round);
       play_to_choice(visitor);

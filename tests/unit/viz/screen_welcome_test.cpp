@@ -1,9 +1,11 @@
-// The first visit: a cluster that runs by itself, one line about Raft, and two choices.
+// The first visit: a cluster that runs by itself, one line about Raft, and three ways in.
 
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
+#include "asker.h"
 #include "free_player.h"
 #include "support/test.h"
 #include "text_faults.h"
@@ -42,7 +44,7 @@ std::string in_one_line(std::string lines) {
 }  // namespace
 
 TEST_SUITE("the first visit") {
-  TEST_CASE("the first picture shows a running election under one line of purpose, with the story first") {
+  TEST_CASE("the first picture shows a running election under one line of purpose, with free play first") {
     for (const Vec2 size : {Vec2{1280, 800}, {1920, 1080}, {390, 664}, {320, 568}, {844, 390}}) {
       CAPTURE(size.x);
       Screen visitor(size);
@@ -53,15 +55,57 @@ TEST_SUITE("the first visit") {
       EXPECT(candidates_in(visitor.frame()) == 1);
       EXPECT(visitor.frame().messages.size() == 4);
       EXPECT(in_one_line(visitor.words_in("welcome.purpose")) ==
-             "Raft keeps servers in agreement, even when some of them fail. ");
-      EXPECT(visitor.words_in("card.next") == "Invent Raft\n");
-      EXPECT_FALSE(visitor.has("card.hint"));
-      EXPECT(visitor.words_in("card.leave") == "Play freely\n");
+             "Raft keeps servers in agreement. Try to break it. ");
+      EXPECT_FALSE(visitor.has("card.next"));
+      float y = 0;
+      for (const auto& [name, title] : {std::pair("card.leave", "Play freely\n"),
+                                        {"welcome.break", "Can you break Raft?\n"},
+                                        {"welcome.invent", "Invent Raft\n"}}) {
+        EXPECT(visitor.words_in(name).find(title) != std::string::npos);
+        EXPECT(std::exchange(y, visitor.region(name).y) < visitor.region(name).y);
+      }
       const Rect stage = visitor.region("stage");
-      EXPECT(stage.w * stage.h > 0.4F * size.x * size.y);
-      for (const char* name : {"welcome.purpose", "welcome.caption", "card.next", "card.leave"})
+      EXPECT(stage.w * stage.h > 0.33F * size.x * size.y);
+      for (const char* name : {"welcome.purpose", "welcome.caption", "welcome.invent", "course"})
         EXPECT_MESSAGE(!overlap(stage.inset(1, 1), visitor.region(name)), std::string(name));
-      if (size.x >= kNarrowBelow) EXPECT(visitor.words_in("welcome.purpose").find('\n') > 50);
+      for (const std::string& fault : text_faults(visitor.written())) EXPECT_MESSAGE(fault.empty(), fault);
+    }
+  }
+
+  TEST_CASE("each way in opens with one press, and the search finds it by its name") {
+    for (const auto& [way, name, opened] : {std::tuple("card.leave", "Play freely", "new_cluster"),
+                                            {"welcome.break", "Can you break Raft?", "invent-attack"},
+                                            {"welcome.invent", "Invent Raft", "invent-copies"}}) {
+      CAPTURE(opened);
+      Asker visitor("?scenario=split_brain&paused");
+      visitor.ask(name);
+      visitor.key(ImGuiKey_Enter);
+      visitor.draw(3);
+      EXPECT(visitor.view("scenario") == opened);
+      visitor.push("home");
+      visitor.push(way);
+      EXPECT_FALSE(visitor.has("welcome.purpose"));
+      EXPECT(visitor.view("scenario") == opened);
+    }
+  }
+
+  TEST_CASE("the logo leads to the first screen from everywhere, and Continue back to the same moment") {
+    for (const char* link : {"?scenario=split_brain&t=2000000&paused", "?answer=two-leaders&step=3",
+                             "?answer=invent-attack&moves=put.S1", "?lesson=elections&step=3"}) {
+      for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
+        INFO(std::string(link), " ", size.x);
+        NewDevice device;
+        Asker visitor(link, size, device.host());
+        if (!visitor.app().is_led()) visitor.key(ImGuiKey_P);
+        const std::uint64_t digest = visitor.frame().digest;
+        const bool was_led = visitor.app().is_led();
+        if (!visitor.has("home")) visitor.push("more");
+        visitor.push(visitor.has("home") ? "home" : "more.home");
+        REQUIRE(visitor.has("welcome.purpose"));
+        visitor.push("card.next");
+        EXPECT(visitor.frame().digest == digest);
+        EXPECT(visitor.app().is_led() == was_led);
+      }
     }
   }
 
@@ -167,7 +211,7 @@ TEST_SUITE("the first visit") {
     visitor.app().welcome();
     visitor.draw(3);
     visitor.key(ImGuiKey_Tab);
-    EXPECT(visitor.view("focus") == "card.next");
+    EXPECT(visitor.view("focus") == "card.leave");
     for (int i = 0; i < 6; ++i) visitor.key(ImGuiKey_Tab);
     EXPECT(visitor.has("welcome.purpose"));
   }

@@ -70,6 +70,9 @@ class Activity : public FrameFilter {
   // The user has pressed "next" on a presenter's remote. Returns true if that was for the card.
   virtual bool takes_remote() { return false; }
 
+  // The presenter leaves out the rest of an answer.
+  virtual void skip(Direction /*direction*/) {}
+
   // The experiment that the card offers, as in measure::GivenExperiment::text. Empty if it has none.
   virtual std::string experiment() const { return {}; }
 

@@ -175,7 +175,7 @@ void AnswerActivity::skip_to(std::size_t step) {
 
 double AnswerActivity::longest_step_s() const {
   constexpr double kConsequenceS = 1.2;
-  return scene() == RoundScene::Consequences ? kConsequenceS : kLongestStepS;
+  return card_.demonstration || scene() == RoundScene::Consequences ? kConsequenceS : kLongestStepS;
 }
 
 // Automatic speed passes quickly over a wait, but in a round the wait may be the point, as when timers race.
@@ -186,6 +186,7 @@ double AnswerActivity::shortest_step_s() const {
 
 // A remote cannot move a slider.
 classroom::NextMove AnswerActivity::next_move() const {
+  if (card_.demonstration) return next_in_demonstration();
   return classroom::move_after(spec(), stop(),
                                presents_ ? classroom::SliderTour::All : classroom::SliderTour::One);
 }
@@ -199,6 +200,7 @@ void AnswerActivity::arrive() {
   if (card_.is_solved) note_finished();
   if (played_) select_for_step(played_->variant().steps[step()], bench().selection());
   if (is_round()) arrive_in_round();
+  if (card_.demonstration && played_) begin_reading();
   enter(next == Kind::Play ? Phase::Stopped : Phase::Over);
 }
 
@@ -259,6 +261,7 @@ Card AnswerActivity::make_card() const {
       card.button = next_move().label;
       card.verdict = next_move().cue;
     }
+    if (card_.demonstration) describe_demonstration(card);
   } else if (phase() == Phase::Ready) {
     card.button = "Show the answer";
   }
@@ -316,6 +319,19 @@ void AnswerActivity::next_moment() {
 
 void AnswerActivity::finish() {
   if (!lacks_run()) note_finished();
+  open_next();
+}
+
+void AnswerActivity::skip(Direction direction) {
+  if (direction == Direction::Back) return open_previous();
+  if (!finishes_in_contents()) open_next();
+}
+
+void AnswerActivity::open_next() {
+  if (card_.demonstration && next_mechanism() == nullptr) return bench().steer(card_.demonstration->back);
+  if (card_.demonstration)
+    return bench().steer(
+        cmd::ShowMechanism{static_cast<std::size_t>(next_mechanism() - kMechanisms.data())});
   const std::vector<std::string>& finished = bench().chrome().followed;
   if (card_.ends_board_only(finished) || (card_.is_ending() && is_stranger()))
     return bench().steer(cmd::OpenAnswer{card_.missing_round(finished)->id});
@@ -349,7 +365,8 @@ void AnswerActivity::previous_moment() {
 void AnswerActivity::open_previous() {
   if (card_.reading != nullptr) {
     if (const lab::Answer* before = card_.reading->before(*card_.answer).answer)
-      bench().steer(cmd::OpenAnswer{before->id});
+      return bench().steer(cmd::OpenAnswer{before->id});
+    if (bench().chrome().set) navigator().open_previous_task(card_.reading->name);
   } else if (card_.answer != card_.chapter->answers.data()) {
     bench().steer(cmd::OpenCourseItem{{item().kind, std::prev(card_.answer)->id}, follows_path_at(item())});
   }
@@ -357,6 +374,8 @@ void AnswerActivity::open_previous() {
 
 void AnswerActivity::hint() {
   if (board_before() != nullptr) return bench().steer(cmd::Share{true});
+  if (played_ && card_.demonstration)
+    return go(classroom::AnswerStop{classroom::variant_without_rule(spec()), 0}, Arrival::Plays);
   if (played_ && !hint_in_round()) go(classroom::first_stop(spec(), stop().variant), Arrival::Plays);
 }
 
@@ -375,6 +394,7 @@ void AnswerActivity::watch_user() {
 void AnswerActivity::begin_picture(double real_s) {
   if (played_ && !is_on_course()) return watch_user();
   if (scene() == RoundScene::Consequences) play_consequences(real_s);
+  if (card_.demonstration && played_) play_demonstration(real_s);
   if (phase() == Phase::Over && bench().playback().playing()) {
     bench().playback().pause();
     // Play replays the run, but in a puzzle that button gives a hint, and a search is shown at the run's end.

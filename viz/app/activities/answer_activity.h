@@ -37,6 +37,7 @@ class AnswerActivity final : public StepPlayer {
   // It also goes back to the run with the rule, and to the question before. At a round's question, it moves the
   // highlight, and "next" plays that option.
   void previous_moment() override;
+  void skip(Direction direction) override;
   bool takes_remote() override;
   void leave() override { bench().steer(cmd::OpenLaboratory{}); }
   void hint() override;  // outside of a puzzle, it plays the run again
@@ -83,6 +84,7 @@ class AnswerActivity final : public StepPlayer {
   const char* label_of_finish() const;
   void note_finished();
   void finish();
+  void open_next();
   void open_previous();
   void arrive() override;
   void show_step() override;
@@ -125,6 +127,13 @@ class AnswerActivity final : public StepPlayer {
   lab::Resumable<> play_solution();
   void play_consequences(double real_s);
   void show_promise();
+
+  // answer_demonstration.cpp
+  classroom::NextMove next_in_demonstration() const;
+  const Mechanism* next_mechanism() const;  // null after the last
+  void describe_demonstration(Card& card) const;
+  void begin_reading();
+  void play_demonstration(double real_s);
 
   StudentWork& work_;
   const Host& host_;

@@ -102,6 +102,16 @@ base::Status AnswerRunner::ask(const std::string& id, bool at_puzzle) {
   return show(id);
 }
 
+base::Status AnswerRunner::demonstrate(const Mechanism& mechanism) {
+  const classroom::AnswerPlace place = classroom::find_answer(mechanism.answer);
+  if (place.answer == nullptr) return classroom::unknown_answer(mechanism.answer);
+  const std::shared_ptr<const AnswerCard> before = bench_.selection().answer;
+  AnswerCard card{place, {classroom::variant_without_rule(*place.answer->run)}};
+  card.demonstration = {
+      &mechanism, before && before->demonstration ? before->demonstration->back : sessions_.way_back()};
+  return play(card);
+}
+
 base::Status AnswerRunner::show(const std::string& id) {
   const classroom::AnswerPlace place = classroom::find_answer(id);
   if (place.answer == nullptr) return classroom::unknown_answer(id);

@@ -24,6 +24,7 @@ class AnswerRunner {
   // The same, but a lesson or an exercise stays open, with the answer's text beside it. So does the user's own cluster
   // if the answer has no run.
   base::Status ask(const std::string& id, bool at_puzzle = false);
+  base::Status demonstrate(const Mechanism& mechanism);
   // Shows only its text, beside the open cluster.
   base::Status show(const std::string& id);
   void open_in_course(const cmd::OpenCourseItem& command);

@@ -25,10 +25,8 @@ class FreePlay : public Activity {
     return {allows_edits() ? SettingsAccess::Kind::All : SettingsAccess::Kind::Locked};
   }
 
- protected:
-  virtual bool stops_at_moments() const { return (bench().chrome().breakpoints & kStopAtMoment) != 0; }
-
  private:
+  bool stops_at_moments() const { return (bench().chrome().breakpoints & kStopAtMoment) != 0; }
   // Both return true if time has stopped or slowed down.
   bool run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool slow_motion);
   bool stop_at_mark(const lab::Mark& mark, std::uint32_t breakpoints);
@@ -55,16 +53,6 @@ class FreePlay : public Activity {
   std::uint64_t known_bugs_card_ = 0;      // id of the last card that named known bugs; 0: none
   std::size_t named_bugs_ = 0;             // number of bugs on that card
   std::size_t dismissed_bugs_ = 0;         // number of bugs on the card that the user has closed
-};
-
-// Plays the part of a scenario that shows a mechanism, without stopping for its cards.
-class Demonstration : public FreePlay {
- public:
-  using FreePlay::FreePlay;
-  bool is_disposable() const override { return true; }
-
- private:
-  bool stops_at_moments() const override { return false; }
 };
 
 }  // namespace raftarium::viz

@@ -32,6 +32,7 @@ class Navigator {
   // Opens the next unsolved task of the teacher's set. If there is none, opens the form to hand in, or the gallery, and
   // returns false. REQUIRES: Chrome::set.
   virtual bool open_next_task(const std::string& after) = 0;
+  virtual void open_previous_task(const std::string& before) = 0;  // REQUIRES: Chrome::set.
   // `finished`: the lesson's cluster is not worth storing until the user acts on it.
   virtual void lesson_left(bool finished) = 0;
 };

@@ -45,6 +45,27 @@ void TaskRunner::welcome(bool waits) {
   bench_.begin(std::make_unique<WelcomeActivity>(bench_, waits));
 }
 
+void TaskRunner::go_home(bool waits) {
+  const std::optional<Card>& card = bench_.chrome().card;
+  if (card && card->shape == Card::Shape::Welcome) return;
+  LeftForHome left;
+  if (bench_.has_cluster()) {
+    sessions_.keep();
+    const Activity::Task task = bench_.activity().task();
+    left = {sessions_.way_back(), bench_.is_led() ? task.title : bench_.timeline().scenario().title};
+    if (task.kind == Activity::Task::Kind::Lesson) left.way_back = cmd::OpenLesson{task.name};
+    if (task.kind == Activity::Task::Kind::Exercise) left.way_back = cmd::OpenExercise{task.name, false};
+    if (sessions_.place().number != 0 && (bench_.is_led() || bench_.chrome().shows_game()))
+      left.way_back = cmd::OpenSession{sessions_.place().number};
+    if (bench_.selection().guide.is_answer())
+      left = {cmd::WatchAnswer{}, task.title, bench_.selection().answer};
+  }
+  sessions_.leave();
+  sessions_.set_place({});
+  bench_.begin(std::make_unique<WelcomeActivity>(bench_, waits, std::move(left)));
+  if (host_.opened) host_.opened({"home", ""});
+}
+
 bool TaskRunner::is_reading(const std::string& name) const {
   const classroom::OwnTask* own = catalog_.imported().find(name);
   return own != nullptr ? own->is_lesson && lab::is_chapter(own->text) : classroom::names_reading(name);
@@ -237,20 +258,34 @@ bool TaskRunner::reopen_exercise(const std::string& name, const lab::Scenario& s
   return std::any_of(former.rbegin(), former.rend(), starts);
 }
 
+void TaskRunner::open_task(const std::string& name) {
+  const auto info =
+      std::find_if(bench_.chrome().scenarios.begin(), bench_.chrome().scenarios.end(),
+                   [&](const ScenarioInfo& one) { return one.is_task() && one.name == name; });
+  bench_.steer(opening(*info));
+}
+
+void TaskRunner::open_previous_task(const std::string& before) {
+  catalog_.refresh();
+  const TaskSet& set = *bench_.chrome().set;
+  if (set.place(before) > 1) open_task(set.names[set.place(before) - 2]);
+}
+
 bool TaskRunner::open_next_task(const std::string& after) {
   catalog_.refresh();
   work_.catch_up();
   const std::vector<std::string>& names = bench_.chrome().set->names;
   for (std::size_t i = 0; i < names.size(); ++i) {
     const std::string& name = names[(bench_.chrome().set->place(after) + i) % names.size()];
-    if (name == after || bench_.chrome().is_done(name)) continue;
-    const auto info =
-        std::find_if(bench_.chrome().scenarios.begin(), bench_.chrome().scenarios.end(),
-                     [&](const ScenarioInfo& one) { return one.is_task() && one.name == name; });
-    bench_.steer(opening(*info));
+    // A lecture goes in order, even if it was rehearsed.
+    const bool is_next_in_lecture = bench_.chrome().set->place(after) + i < names.size();
+    if (bench_.selection().presenting ? !is_next_in_lecture
+                                      : name == after || bench_.chrome().is_done(name))
+      continue;
+    open_task(name);
     return true;
   }
-  const bool hands_in = work_.to_submission().has_work();
+  const bool hands_in = !bench_.selection().presenting && work_.to_submission().has_work();
   bench_.open_popup(hands_in ? "hand_in" : "gallery");
   return false;
 }

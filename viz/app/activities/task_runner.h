@@ -26,6 +26,7 @@ class TaskRunner final : private Navigator {
 
   // `waits`: see WelcomeActivity.
   void welcome(bool waits);
+  void go_home(bool waits);  // the same, with a button that returns to what is open
   // By name, built in or imported. The error lists the known names.
   // A session of an earlier release passes its scenario's `version`, to get the lesson of that time.
   base::Status open_lesson(const std::string& name, int version = lab::kScenarioVersion);
@@ -46,6 +47,7 @@ class TaskRunner final : private Navigator {
   base::Status review(classroom::Submission submission);
 
  private:
+  void open_task(const std::string& name);  // of the set
   classroom::Exercise as_begun(const classroom::Exercise& exercise);
   void keep_session() override { sessions_.keep(); }
   void leave_activity(bool own_session) override;
@@ -56,6 +58,7 @@ class TaskRunner final : private Navigator {
   void close_cluster() override;
   bool open_next_lesson(const std::string& after) override;
   bool open_next_task(const std::string& after) override;
+  void open_previous_task(const std::string& before) override;
   void lesson_left(bool finished) override;
 
   void begin_lesson(lab::Lesson lesson);

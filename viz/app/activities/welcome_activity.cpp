@@ -72,6 +72,19 @@ void WelcomeActivity::end() {
   bench().playback().set_speed(kAutoSpeed);
 }
 
+void WelcomeActivity::next() {
+  if (left_.way_back) {
+    bench().selection().answer = left_.answer;
+    return bench().steer(*left_.way_back);
+  }
+  wants_course_ = !bench().chrome().followed.empty();
+  if (!wants_course_) leave();
+}
+
+void WelcomeActivity::choose(std::size_t way) {
+  wanted_answer_ = way == 0 ? "invent-attack" : "invent-copies";
+}
+
 // The user gets a healthy cluster, whichever scene was playing.
 void WelcomeActivity::leave() {
   const sim::Command restart{.kind = sim::Command::Kind::Restart, .node = sim::kTheCrashed};
@@ -105,13 +118,12 @@ void WelcomeActivity::show_card() {
   const std::vector<std::string>& finished = bench().chrome().followed;
   Card card;
   card.shape = Card::Shape::Welcome;
-  card.title = text::kPurpose;
+  card.title = "Raft keeps servers in agreement.";
   card.line = kCaptions.at(static_cast<std::size_t>(scene_));
-  card.button = finished.empty() ? text::kInventRaft : "Continue";
-  card.verdict = "Ten rounds. The first four take about 15 minutes.";
+  card.button = left_.way_back || !finished.empty() ? text::kContinue : text::kPlayFreely;
   names_item_ = !finished.empty() && classroom::has_chapters();
-  if (!finished.empty())
-    card.verdict = names_item_ ? title_of_next(classroom::item_to_continue(finished)) : "";
+  if (names_item_) card.verdict = title_of_next(classroom::item_to_continue(finished));
+  if (left_.way_back) card.verdict = left_.title;
   card.leave = text::kPlayFreely;
   bench().show(std::move(card));
 }
@@ -164,7 +176,9 @@ void WelcomeActivity::play(std::int64_t to_us) {
 void WelcomeActivity::follow() {
   Selection& selection = bench().selection();
   const std::vector<std::string>& finished = bench().chrome().followed;
-  if (wants_course_ || (!finished.empty() && !names_item_)) {
+  if (wanted_answer_ != nullptr && classroom::has_chapters())
+    return bench().steer(cmd::OpenAnswer{std::exchange(wanted_answer_, nullptr)});
+  if (wants_course_ || wanted_answer_ != nullptr || (!finished.empty() && !names_item_)) {
     if (!classroom::has_chapters()) bench().wake();
     if (classroom::has_chapters()) show_card();
   }

@@ -72,19 +72,6 @@ base::Status Opener::open_built_in(const std::string& name) {
   return {};
 }
 
-base::Status Opener::show_mechanism(const Mechanism& mechanism) {
-  if (base::Status opened = open_built_in(mechanism.scenario); !opened) return opened;
-  bench_.begin(std::make_unique<Demonstration>(bench_));
-  bench_.selection().close_dock();
-  bench_.playback().pause();  // which forgets the pace of the last run
-  bench_.playback().set_speed(kAutoSpeed);
-  bench_.playback().play();
-  bench_.timeline().run_until(mechanism.from_us);
-  bench_.source().rebuild();  // so that no caption of the skipped part is waiting
-  bench_.say(base::text(mechanism.point, " Undo returns to your cluster."), false);
-  return {};
-}
-
 Opener::Job Opener::open_text(std::string name, std::string text) {
   const classroom::Content content = classroom::recognise(name, text);
   base::Status opened = co_await open_content(content);

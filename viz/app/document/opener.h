@@ -10,7 +10,6 @@
 #include "base/result.h"
 #include "classroom/catalog/content.h"
 #include "lab/scenario/link_parts.h"
-#include "viz/actions/suggestions.h"
 #include "viz/app/activities/answer_runner.h"
 #include "viz/app/activities/task_runner.h"
 #include "viz/app/document/session_manager.h"
@@ -55,7 +54,6 @@ class Opener {
         answers_(answers) {}
 
   base::Status open_built_in(const std::string& name);
-  base::Status show_mechanism(const Mechanism& mechanism);
   // The text of a scenario, lesson, exercise, submission or link. `name` is its file's, for messages and links.
   Job open_text(std::string name, std::string text);
   // A shared link, or the part of it after the address.

@@ -115,6 +115,25 @@ bool SessionManager::leave() {
   return true;
 }
 
+cmd::ResumeCluster SessionManager::way_back() const {
+  return {bench_.serial(), bench_.playback().playing(), bench_.selection().stage.rows};
+}
+
+lab::Resumable<base::Status> SessionManager::resume(cmd::ResumeCluster own) {
+  if (!bench_.has_cluster() || !bench_.history().forget_since(own.serial)) {
+    open(kNewClusterName, new_cluster(), true);
+    co_return base::Status();
+  }
+  lab::Resumable<base::Status> returning = travel(Direction::Back);
+  const base::Status returned = co_await returning;
+  bench_.history().forget_future();
+  bench_.selection().clear();
+  bench_.selection().close_side();
+  bench_.selection().stage.rows = own.has_rows;
+  bench_.playback().set_playing(own.plays);
+  co_return returned;
+}
+
 lab::Resumable<base::Status> SessionManager::travel(Direction direction) {
   const Document wanted = bench_.history().steps(direction).back().document;
   const bool leaves = wanted.serial != bench_.serial();

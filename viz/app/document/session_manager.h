@@ -31,6 +31,10 @@ class SessionManager {
   // Undo and Redo, which may lead into another session. A job for Workbench::opening().
   // REQUIRES: Workbench::can_travel().
   lab::Resumable<base::Status> travel(Direction direction);
+  // The command that leads back to the open cluster, after something else has been opened.
+  cmd::ResumeCluster way_back() const;
+  // Also such a job. It opens a new cluster if that one was not worth keeping.
+  lab::Resumable<base::Status> resume(cmd::ResumeCluster own);
   // The open document, as it is stored. REQUIRES: there is one.
   lab::KeptSession session() const;
   // Calls Host::opened. `stays`: see Opened::stays.

@@ -1,7 +1,9 @@
 #pragma once
 // UndoHistory: the documents before and after the present one. It is the only undo stack, for edits in every view.
 
+#include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>
@@ -45,6 +47,15 @@ class UndoHistory {
     is_open_ = false;
     return next;
   }
+  // Forgets the steps since the document with this serial was left. Returns false if it has no step.
+  bool forget_since(std::uint64_t serial) {
+    const auto last = std::find_if(past_.rbegin(), past_.rend(),
+                                   [&](const Step& step) { return step.document.serial == serial; });
+    if (last == past_.rend()) return false;
+    past_.erase(last.base(), past_.end());
+    return true;
+  }
+  void forget_future() { future_.clear(); }
   void forget_tasks() {
     for (std::vector<Step>* steps : {&past_, &future_}) {
       if (std::erase_if(*steps, [](const Step& step) { return step.is_in_task; }) > 0) is_open_ = false;

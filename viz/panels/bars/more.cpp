@@ -48,6 +48,7 @@ struct TopMenu {
   }
 
   void add_more() {
+    if (ui.find_region("home") == nullptr) add("home");
     if (ui.find_region("course") == nullptr) add("course");
     if (ui.find_region("controls") == nullptr)
       add("controls", selection.all_controls ? "Fewer controls" : nullptr);

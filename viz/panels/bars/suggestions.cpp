@@ -29,7 +29,11 @@ void draw_suggested_faults(const DockRoom& room, Rect& row, float spare) {
     const SuggestedFault& one = all.faults.at(i);
     const bool is_next = chrome.playing && static_cast<std::size_t>(all.next) == i;
     // Another name, so that the second half of a double click does not undo the first.
-    const Words name = Words(one.label == one.widest ? "try." : "try.undo_") + (i == 0 ? "crash" : "split");
+    const auto name_of = [&](bool is_fault) {
+      return Words(is_fault ? "try." : "try.undo_") + (i == 0 ? "crash" : "split");
+    };
+    const Words name = name_of(one.label == one.widest);
+    if (ui.has_focus(name_of(one.label != one.widest))) ui.focus_on(name);
     if (ui.button(row.cut_left(std::min(max_width, ui.button_width(one.widest))),
                   {name, one.label, one.obstacle != nullptr ? one.obstacle : "", "", Icon::None,
                    is_next ? Button::Style::Primary : Button::Style::Plain, one.obstacle == nullptr,
@@ -104,7 +108,7 @@ void draw_move_buttons(const DockRoom& room, Rect row) {
 
 void draw_mechanisms(const DockRoom& room, Rect row) {
   const auto& [frame, chrome, selection, commands, ui, area] = room;
-  const Mechanism* next = chrome.playing && !chrome.card ? next_mechanism(frame, chrome.scenario) : nullptr;
+  const Mechanism* next = chrome.playing && !chrome.card ? next_mechanism(frame, chrome) : nullptr;
   float needed = 60;
   for (const Mechanism& one : kMechanisms) needed += ui.button_width(one.label) + kSuggestionGap;
   const bool has_all = needed <= row.w;
@@ -121,7 +125,7 @@ void draw_mechanisms(const DockRoom& room, Rect row) {
   for (const Mechanism& one : kMechanisms) {
     if (!has_all && (&one != next || ui.button_width(one.label) > row.w)) continue;
     if (ui.button(row.cut_left(ui.button_width(one.label)),
-                  {one.control, one.label, one.point, "", Icon::None,
+                  {one.control, one.label, one.question, "", Icon::None,
                    &one == next ? Button::Style::Primary : Button::Style::Plain}))
       perform(control_named(one.control), frame, selection, commands);
     ui.call(one.command);
@@ -162,7 +166,7 @@ void draw_suggestions(const DockRoom& room) {
   }
   if (has_moves) {
     draw_move_buttons(room, row);
-  } else if (!guide.is_taken_over) {
+  } else if (!guide.is_taken_over && !selection.presenting) {
     draw_mechanisms(room, row);
   }
 }

@@ -20,6 +20,7 @@ Words place_in_course(const AnswerCard& card, const Chrome& chrome, bool is_brie
   const auto among = [](const auto& all, const auto& one) {
     return digits(static_cast<std::size_t>(&one - all.data()) + 1) + " of " + digits(all.size());
   };
+  if (card.demonstration) return card.demonstration->mechanism->label;
   if (card.reading != nullptr && card.chapter != &classroom::invent_raft()) {
     const auto& all = card.reading->answers;
     const auto is_open = [&](const classroom::AnswerPlace& one) { return one.answer == card.answer; };
@@ -121,6 +122,21 @@ struct TopBar {
       outline(ui.list(), *ui.find_region(control.name), ink(ui.theme().accent), kCorner, 1.5F);
   }
 
+  void draw_logo(bool has_name) {
+    const Control& home = control_named("home");
+    const Rect at = row.cut_left(has_name ? 126.0F : ui.narrow() ? kTouchTarget : 34.0F);
+    const Item it = ui.item(home.name, at);
+    ui.call(home.words());
+    if (it.hovered) fill(ui.list(), at, ink(ui.theme().hover), kCorner);
+    draw_mark(ui, {at.x + 15, at.center().y}, 13);
+    if (has_name)
+      draw_text(ui.list(), ui.semibold(type::kLarge, ui.theme().text), {at.x + 36, at.center().y},
+                "Raftarium");
+    ui.tooltip(home.tooltip);
+    if (it.focused) ui.ring(at);
+    if (it.clicked) perform(home, frame, selection, commands);
+  }
+
   void draw_course_link() {
     if (link_button(ui, row, "course", "Course")) selection.open_popup = "course";
   }
@@ -152,7 +168,11 @@ struct TopBar {
     if (press({"more", "", text::kMore, "", Icon::More, Button::Style::Ghost}, "More"))
       selection.open_popup = "more";
     const std::string& leave = chrome.card->leave;
-    if (card != nullptr) {
+    if (card != nullptr && card->demonstration) {
+      const char* label = "Back to your cluster";
+      if (press({"answer.return", width < 700 ? "Your cluster" : label, "", ""}, label))
+        commands.steer(card->demonstration->back);
+    } else if (card != nullptr) {
       const char* label = "Open in the laboratory";
       if (press({"answer.laboratory", width < 700 ? "Laboratory" : label,
                  "All controls, at the same moment.", ""},
@@ -297,16 +317,12 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
   TopBar bar{frame, chrome, selection, commands, ui, row, area.w};
   // The window's title bar has the program's name and icon, so File takes their place.
   const bool has_file = chrome.file_menu.is_offered && area.w >= 600;
-  if (area.w >= (has_file ? 1200.0F : 600.0F))
-    draw_mark(ui, {bar.row.cut_left(34).x + 14, row.center().y}, 13);
+  if (area.w >= (has_file ? 1200.0F : 600.0F)) bar.draw_logo(area.w >= 1200 && !has_file);
   if (has_file) {
     if (ui.button(bar.row.cut_left(44), {"file", "File", "", "", Icon::None, Button::Style::Ghost}))
       selection.open_popup = "file";
     bar.row.cut_left(6);
   }
-  if (area.w >= 1200 && !has_file)
-    draw_text(ui.list(), ui.semibold(type::kLarge, ui.theme().text),
-              {bar.row.cut_left(92).x + 2, row.center().y}, "Raftarium");
   const Guidance& guide = selection.guide;
   const bool is_task =
       (guide.is_lesson() || chrome.shows_exercise() || chrome.shows_game()) && !selection.presenting;

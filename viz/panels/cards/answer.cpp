@@ -89,7 +89,7 @@ struct AnswerPanel {
 
   void draw_slider(Rect box) const {
     const Words label = Words(answer.run->control) + ": " + card.variant().name;
-    const bool is_low = ui.narrow() || room.selection.presenting;
+    const bool is_low = ui.narrow() || room.selection.presenting || card.demonstration;
     box = box.inset(ui.narrow() ? 6 : 12, is_low ? 3 : 8);
     const Rect slider = is_low ? box.cut_right(180) : box.cut_bottom(28);
     const Pen pen = ui.semibold(ui.narrow() ? type::kSmall : type::kBody, theme.text);
@@ -214,7 +214,7 @@ void draw_answer_heading(const DockRoom& room) {
   if (ui.button(top.cut_right(58).inset(0, 7), {"answer.read", "Read", "", ""}))
     room.selection.dock.high = true;
   ui.call("Read the answer");
-  const std::string& question = room.selection.answer->answer->question;
+  const std::string_view question = room.selection.answer->heading(room.chrome.followed);
   top.cut_right(6);
   const Pen pen = pen_to_fit(ui, type::kLarge, top.inset(0, 4), question);
   Column heading{ui, true, top.x, top.w, top.center().y - wrapped_height(pen, top.w, question) / 2};
@@ -235,9 +235,9 @@ void draw_question_for_class(const DockRoom& room) {
     AnswerPanel{room, unused}.draw_control(rest.cut_right(answer.run->has_slider ? 400 : 340));
     rest.cut_right(12);
   }
-  const Pen pen = pen_to_fit(ui, type::kTitle, rest.inset(0, -5), answer.question);
-  Column heading{ui, true, rest.x, rest.w,
-                 rest.center().y - wrapped_height(pen, rest.w, answer.question) / 2};
+  const std::string_view question = room.selection.answer->heading(room.chrome.followed);
+  const Pen pen = pen_to_fit(ui, type::kTitle, rest.inset(0, -5), question);
+  Column heading{ui, true, rest.x, rest.w, rest.center().y - wrapped_height(pen, rest.w, question) / 2};
   AnswerPanel{room, heading}.question(pen);
 }
 
@@ -252,7 +252,8 @@ void draw_answer(const DockRoom& room) {
   ui.region("panel.answer", room.area);
   ui.begin_drawing();
   if (is_player && answer.run && ui.narrow() && !room.selection.dock.high) return draw_answer_heading(room);
-  if (is_player && answer.run && !ui.narrow() && room.selection.presenting)
+  if (is_player && answer.run && !ui.narrow() &&
+      (room.selection.presenting || room.selection.answer->demonstration))
     return draw_question_for_class(room);
   const bool is_page = is_player && !answer.run && !ui.narrow();
   ScrolledColumn column(ui, "answer_card", room.area, {18, is_page ? 36.0F : 16.0F});

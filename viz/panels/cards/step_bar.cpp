@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "viz/actions/answer_card.h"
 #include "viz/drawing/text.h"
 #include "viz/panels/cards/card_parts.h"
 
@@ -93,9 +94,12 @@ void draw_step_bar(const DockRoom& room, const Layout& layout) {
       commands.steer(cmd::CardButton::Next);
     return;
   }
+  const Demonstration* shown =
+      is_answer && selection.answer->demonstration ? &*selection.answer->demonstration : nullptr;
   ui.set_each_alone(!is_answer);
-  draw_card_buttons(card, commands, ui, row, !ui.narrow(),
-                    is_answer && is_at_end && ui.narrow() ? &selection.dock.high : nullptr);
+  draw_card_buttons(
+      card, commands, ui, row, !ui.narrow(),
+      is_answer && is_at_end && ui.narrow() && shown == nullptr ? &selection.dock.high : nullptr);
   if (!card.leave.empty() && ui.find_region("card.leave") == nullptr &&
       ui.button(row.cut_right(ui.button_width(card.leave)),
                 {"card.leave", card.leave, "", "", Icon::None, Button::Style::Ghost}))
@@ -103,10 +107,12 @@ void draw_step_bar(const DockRoom& room, const Layout& layout) {
   ui.set_each_alone(false);
   // At a stop, the main button plays on.
   const bool is_on_course = is_answer ? card.steps > 0 : !card.line.empty();
-  if (layout.transport.empty() && has_run && row.w >= row.h && (chrome.playing || !is_on_course)) {
-    const char* name = chrome.playing ? "Pause" : "Play";
+  const bool plays = shown != nullptr ? !shown->is_paused : chrome.playing;
+  const bool can_pause = plays || !is_on_course || (shown != nullptr && !card.finishes);
+  if (layout.transport.empty() && has_run && row.w >= row.h && can_pause) {
+    const char* name = plays ? "Pause" : "Play";
     if (ui.button(row.cut_right(row.h), {"transport.play", "", name, "Space",
-                                         chrome.playing ? Icon::Pause : Icon::Play, Button::Style::Ghost}))
+                                         plays ? Icon::Pause : Icon::Play, Button::Style::Ghost}))
       commands.steer(cmd::TogglePlay{});
     ui.call(name);
   }

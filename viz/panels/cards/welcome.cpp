@@ -1,4 +1,4 @@
-// The first visit: one line about Raft's purpose, the ways in, the search, and a running cluster with a caption.
+// The first screen: what Raft is for, the ways in, the search, and a running cluster with a caption.
 
 #include <algorithm>
 #include <cmath>
@@ -31,51 +31,92 @@ float centred_lines(ImDrawList* list, const Pen& pen, const Rect& area, std::str
   return y - area.y;
 }
 
-// Cuts two rows off the top of `rest`: the course with a line about it, and the other ways in.
-void draw_choices(const Card& card, Selection& selection, CommandSink& commands, Ui& ui, Rect& rest) {
-  constexpr float kBetween = 8;
-  const Pen small = ui.regular(type::kBody, ui.theme().muted);
-  Rect row = rest.cut_top(kTouchTarget);
-  if (ui.button(row.inset(std::max(8.0F, (row.w - 240) / 2), 0),
-                {"card.next", card.button, "", "Enter", Icon::None, Button::Style::Primary}))
-    commands.steer(cmd::CardButton::Next);
-  row = rest.cut_top(28).inset(8, 0);
-  draw_text(ui.list(), small, row.center(), fitted(small, card.verdict, row.w), Align::Center);
-  ui.region("welcome.next", row);
-  ui.read(card.verdict);
-  const float ask = rest.w < 560 ? kTouchTarget : kAskButtonWidth + 16;
-  const auto width_of = [&](std::string_view label) { return ui.button_width(label) + 12; };
-  row = rest.cut_top(ui.narrow() ? kTouchTarget : 36);
-  row.cut_left((row.w - width_of(card.leave) - width_of("Course") - ask - 2 * kBetween) / 2);
-  const auto offer = [&](const char* name, std::string_view label) {
-    const bool is_pressed = ui.button(row.cut_left(width_of(label)), {name, label, "", ""});
-    row.cut_left(kBetween);
-    return is_pressed;
-  };
-  if (offer("card.leave", card.leave)) commands.steer(cmd::CardButton::Leave);
-  if (offer("course", "Course")) selection.wanted_popup = "course";
-  if (draw_ask_button(ui, row.cut_left(ask), "ask_raft")) selection.wanted_popup = "ask_raft";
-  ui.set_first_stop("card.next");
+struct WayIn {
+  const char* name;
+  std::string_view title;
+  std::string_view line;
+  Steering command;
+};
+
+// A low one has no room for its line.
+void draw_way_in(const WayIn& way, bool is_first, CommandSink& commands, Ui& ui, const Rect& box) {
+  const Theme& theme = ui.theme();
+  const Item it = ui.item(way.name, box);
+  ui.call(way.title);
+  const Rgb ground = is_first ? theme.accent : theme.raised;
+  fill(ui.list(), box, ink(it.hovered ? blend(ground, theme.text, 0.1F) : ground), 2 * kCorner);
+  if (!is_first) outline(ui.list(), box, ink(theme.line), 2 * kCorner);
+  const bool is_large = box.h >= 68;
+  Rect rest = box.inset(is_large ? 22 : 14, 0);
+  const Pen title =
+      ui.semibold(is_large ? type::kLarge + 2 : type::kLarge, is_first ? theme.on_accent : theme.text);
+  const Pen small =
+      ui.regular(is_large ? type::kBody : type::kSmall, is_first ? theme.on_accent : theme.muted);
+  if (is_large) draw_text(ui.list(), title, rest.cut_right(20).center(), "→", Align::Center);
+  const bool has_line = box.h >= 52 && !way.line.empty();
+  const float apart = !has_line ? 0 : is_large ? 13 : 10;
+  draw_text(ui.list(), title, {rest.x, box.center().y - apart}, way.title);
+  const Words line = has_line ? fitted(small, way.line, rest.w) : Words();
+  draw_text(ui.list(), small, {rest.x, box.center().y + apart + 1}, line);
+  if (line != way.line) ui.tooltip(way.line);
+  if (it.focused) ui.ring(box);
+  if (it.clicked) commands.steer(way.command);
+}
+
+// Cuts the heading off the top of `rest`.
+void draw_purpose(const Card& card, const Pen& pen, Ui& ui, Rect& rest) {
+  const Rect heading = rest.cut_top(std::round(pen.size * 2.4F));
+  draw_text(ui.list(), pen, {heading.x, heading.y + heading.h * 0.25F}, card.title);
+  Pen dare = pen;
+  dare.color = ink(ui.theme().good);
+  draw_text(ui.list(), dare, {heading.x, heading.y + heading.h * 0.75F}, "Try to break it.");
+  ui.region("welcome.purpose", heading);
+  ui.read(Words(card.title) + " Try to break it.", Listed::Role::Heading);
 }
 
 // Cuts the heading and the choices off the top of `rest`. In a column they are centred vertically.
-void draw_heading(const Card& card, Selection& selection, CommandSink& commands, Ui& ui, Rect& rest,
+void draw_choices(const Card& card, Selection& selection, CommandSink& commands, Ui& ui, Rect& rest,
                   bool is_column) {
-  const Theme& theme = ui.theme();
-  const bool is_roomy = rest.h >= 640;
-  const Rect text = rest.inset(16, 0);
-  const Pen pen = ui.semibold(std::clamp(text.w / 42, type::kTitle, 36.0F), theme.text);
-  const float lines = centred_lines(nullptr, pen, text, card.title);
-  rest.cut_top(is_column ? (rest.h - lines - 180) / 2 : is_roomy ? rest.h * 0.03F : 8);
-  draw_brand(ui, rest.cut_top(32).center(), Align::Center);
-  rest.cut_top(is_roomy ? 12 : 4);
-  const Rect heading = rest.cut_top(lines).inset(16, 0);
-  centred_lines(ui.list(), pen, heading, card.title);
-  ui.region("welcome.purpose", heading);
-  ui.read(card.title, Listed::Role::Heading);
-  rest.cut_top(is_roomy ? 14 : 8);
-  draw_choices(card, selection, commands, ui, rest);
-  rest.cut_top(is_roomy ? 6 : 2);
+  constexpr const char* kAbout =
+      "Five servers keep copies of one database, even when some of them fail. "
+      "Kubernetes, etcd and Consul depend on it.";
+  Passing<WayIn> ways;
+  if (card.button != card.leave)
+    ways.push_back({"card.next", card.button, card.verdict, cmd::CardButton::Next});
+  ways.push_back({"card.leave", card.leave, "Crash the leader, cut the network, step through time.",
+                  cmd::CardButton::Leave});
+  ways.push_back({"welcome.break", "Can you break Raft?",
+                  "Try to lose a saved write. Then switch off one rule.", cmd::ChooseAnswer{0}});
+  ways.push_back({"welcome.invent", text::kInventRaft,
+                  "Start with one server, and discover each rule yourself.", cmd::ChooseAnswer{1}});
+  const auto count = static_cast<float>(ways.size());
+  const bool is_roomy = is_column && rest.h >= 520;
+  Pen title = ui.semibold(36, ui.theme().text);
+  title = ui.semibold(
+      std::min(is_roomy ? 40.0F : 24.0F, std::floor(36 * (rest.w - 4) / text_width(title, card.title))),
+      ui.theme().text);
+  const Pen about = ui.regular(type::kLarge, ui.theme().text);
+  const float about_height = is_roomy ? wrapped_height(about, rest.w, kAbout) + 36 : 6;
+  const float words = std::round(title.size * 2.4F) + about_height + kTouchTarget;
+  const float gap = is_roomy ? 12 : 6;
+  const float room = is_column ? rest.h : rest.h * 0.48F;
+  const float each =
+      std::clamp(std::floor((room - words) / count) - gap, kTouchTarget, is_roomy ? 76.0F : 52.0F);
+  if (is_column) rest.cut_top(std::max(0.0F, std::floor((rest.h - words - count * (each + gap)) * 0.4F)));
+  draw_purpose(card, title, ui, rest);
+  const Rect below = rest.cut_top(about_height);
+  if (is_roomy) draw_wrapped(ui.list(), about, {below.x, below.y + 10}, below.w, kAbout);
+  ui.read(kAbout);
+  for (const WayIn& way : ways) {
+    Rect box = rest.cut_top(each);
+    box.w = std::min(box.w, 480.0F);
+    draw_way_in(way, &way == &ways.front(), commands, ui, box);
+    rest.cut_top(gap);
+  }
+  Rect links = rest.cut_top(kTouchTarget);
+  if (link_button(ui, links, "course", "Course")) selection.wanted_popup = "course";
+  if (link_button(ui, links, "ask_raft", "Ask about Raft")) selection.wanted_popup = "ask_raft";
+  ui.set_first_stop(ways.front().name);
 }
 
 void draw_welcome_caption(const Chrome& chrome, CommandSink& commands, Ui& ui, Rect row) {
@@ -111,12 +152,16 @@ void draw_welcome(const Frame& frame, const Chrome& chrome, Selection& selection
   constexpr float kWidestStage = 1.5F;  // times its height, so that the client stays near the servers
   fill(ui.list(), window, ink(ui.theme().ground));
   Rect rest = window;
-  const bool is_low = lies({window.w, window.h});
-  Rect column = is_low ? rest.cut_left(window.w * 0.44F) : Rect{};
+  const bool is_beside = window.w > window.h;
+  const float margin = ui.narrow() ? 16 : std::floor(window.w * 0.04F);
+  Rect column = (is_beside ? rest.cut_left(std::floor(window.w * 0.47F)) : rest).inset(margin, 0);
+  draw_brand(ui, {column.x, column.cut_top(ui.narrow() ? 40 : 52).center().y}, Align::Left);
   ui.begin_area(Area::Card);
   ui.set_each_alone(true);
-  draw_heading(*chrome.card, selection, commands, ui, is_low ? column : rest, is_low);
+  draw_choices(*chrome.card, selection, commands, ui, column, is_beside);
   ui.set_each_alone(false);
+  if (!is_beside) rest.cut_top(column.y - rest.y);
+  if (is_beside) rest = rest.inset(0, std::max(0.0F, std::floor((rest.h - rest.w * 1.05F) / 2)));
   rest = rest.inset(std::max(0.0F, (rest.w - rest.h * kWidestStage) / 2), 0);
   ui.begin_area(Area::Transport);
   draw_welcome_caption(chrome, commands, ui, rest.cut_bottom(rest.h > 480 ? 72 : 60).inset(12, 0));

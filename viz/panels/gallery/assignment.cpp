@@ -130,12 +130,34 @@ bool draw_assignment_buttons(const Tasks& tasks, const ScenarioInfo* next, const
   return starts;
 }
 
+// The title slide of a lecture. It lists no tasks, because their lines give the answers away. Returns true at Start.
+bool draw_title_slide(const Tasks& tasks, const Chrome& chrome, Ui& ui, const Rect& area) {
+  const Theme& theme = ui.theme();
+  ui.region("lecture", area);
+  Rect rest = area.inset(16, std::max(0.0F, (area.h - 340) / 2));
+  draw_emblem(ui, box_around(rest.cut_top(std::max(0.0F, rest.h - 160)).center(),
+                             Vec2{1, 1} * std::clamp(area.h - 170, 1.0F, 170.0F)));
+  const Pen title = ui.semibold(ui.narrow() ? type::kTitle : 36, theme.text);
+  const std::string_view name = chrome.set->title.empty() ? "How Raft works" : chrome.set->title.c_str();
+  draw_text(ui.list(), title, rest.cut_top(64).center(), fitted(title, name, rest.w), Align::Center);
+  ui.read(name, Listed::Role::Heading);
+  draw_text(ui.list(), ui.regular(type::kLarge, theme.muted), rest.cut_top(40).center(),
+            digits(tasks.size()) + (tasks.size() == 1 ? " part" : " parts"), Align::Center);
+  const bool is_pressed =
+      ui.button(box_around(rest.center(), {140, kTouchTarget}),
+                {"gallery.start", "Start", "", "PageDown", Icon::None, Button::Style::Primary});
+  return is_pressed || ImGui::IsKeyPressed(ImGuiKey_PageDown, false) ||
+         ImGui::IsKeyPressed(ImGuiKey_RightArrow, false);
+}
+
 }  // namespace
 
 const ScenarioInfo* draw_assignment(const Chrome& chrome, Selection& selection, CommandSink& commands,
                                     Ui& ui, const Rect& area) {
   constexpr float kInside = 28;  // px between the sheet's edge and its content
   const Tasks tasks = tasks_of(chrome);
+  if (selection.presenting && !tasks.empty() && !chrome.has_points(*chrome.set))
+    return draw_title_slide(tasks, chrome, ui, area) ? tasks.front() : nullptr;
   const auto open = std::find_if(tasks.begin(), tasks.end(),
                                  [&](const ScenarioInfo* info) { return !chrome.is_done(info->name); });
   const ScenarioInfo* next = open == tasks.end() ? nullptr : *open;
