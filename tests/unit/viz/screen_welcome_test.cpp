@@ -291,6 +291,19 @@ TEST_SUITE("the first visit") {
     EXPECT(visitor.words_in("table.leader").find(leader + " only appends") != std::string::npos);
   }
 
+  TEST_CASE("on a phone, All controls takes no suggestion away") {
+    const auto suggestions = [](Screen::Controls controls) {
+      FreePlayer visitor({390, 664}, {}, controls);
+      std::set<std::string> names;
+      for (const auto& [name, place] : visitor.app().regions().sorted())
+        if (name.starts_with("try.") || name.starts_with("see.")) names.insert(name);
+      return names;
+    };
+    const std::set<std::string> few = suggestions(Screen::Controls::AsStored);
+    EXPECT(few.contains("try.crash"));
+    EXPECT(suggestions(Screen::Controls::All) == few);
+  }
+
   TEST_CASE("on a phone, a notice leaves the buttons of the stage free") {
     FreePlayer visitor({390, 664}, {}, Screen::Controls::All);
     visitor.app().steer(cmd::Say{"Undo returns to your session in “Five servers”."});
