@@ -54,8 +54,7 @@ export async function listen(port, respond) {
     server.once('error', failed);
     server.listen(port, '127.0.0.1', listening);
   });
-  server.url = `http://localhost:${server.address().port}/`;
-  return server;
+  return Object.assign(server, { url: `http://localhost:${server.address().port}/` });
 }
 
 async function answer(root, files, request, response) {

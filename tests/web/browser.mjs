@@ -2,7 +2,6 @@
 // request to any server but the test's own fails the test.
 
 import { spawnSync } from 'node:child_process';
-import { createRequire } from 'node:module';
 import { chromium } from 'playwright-core';
 
 const places = [
@@ -12,16 +11,6 @@ const places = [
 const flags = [
   '--no-sandbox', '--use-angle=swiftshader', '--enable-unsafe-swiftshader', '--disable-quic', '--no-first-run',
   '--disable-background-networking', '--disable-component-update', '--disable-sync',
-];
-
-// Each context opens a window, for which Chromium would load the pages of its address bar and start a spare process.
-// Only the last --disable-features counts, so this one extends Playwright's.
-const { chromiumSwitches } =
-  createRequire(import.meta.url)('./node_modules/playwright-core/lib/server/chromium/chromiumSwitches.js');
-export const leanFlags = [
-  '--disable-gpu-rasterization',
-  [chromiumSwitches().find((flag) => flag.startsWith('--disable-features=')), 'WebUIOmniboxPopup',
-    'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup', 'PreloadTopChromeWebUI', 'SpareRendererForSitePerProcess'].join(),
 ];
 
 // Software rendering draws a quarter of the pixels three times as fast, and most pictures are never looked at.
@@ -42,9 +31,20 @@ export function findBrowser(programs = places) {
     'RAFTARIUM_CHROMIUM');
 }
 
-export function launch(moreFlags = []) {
-  const executablePath = process.env.RAFTARIUM_CHROMIUM ?? findBrowser();
-  return chromium.launch({ executablePath, headless: true, args: [...flags, ...moreFlags] });
+const launchOptions = (moreFlags) => ({
+  executablePath: process.env.RAFTARIUM_CHROMIUM ?? findBrowser(), headless: true, args: [...flags, ...moreFlags],
+});
+
+export const launch = (moreFlags = []) => chromium.launch(launchOptions(moreFlags));
+
+// Each context opens a window, for which Chromium would load the pages of its address bar and start a spare process.
+// Only the last --disable-features counts, so this one extends Playwright's, which only a started browser reveals.
+export async function launchLean() {
+  const probe = await chromium.launchServer({ ...launchOptions([]), host: '127.0.0.1' });
+  const disabled = probe.process().spawnargs.find((flag) => flag.startsWith('--disable-features='));
+  await probe.kill();
+  return launch(['--disable-gpu-rasterization', [disabled, 'WebUIOmniboxPopup', 'WebUIOmniboxAimPopup',
+    'WebUIOmniboxFullPopup', 'PreloadTopChromeWebUI', 'SpareRendererForSitePerProcess'].join()]);
 }
 
 // Software rendering would use both cores. Ten pictures a second are enough, and leave time for other tests.

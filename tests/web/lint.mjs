@@ -1,11 +1,10 @@
 // Checks the scripts of the page and of its tests with eslint.config.mjs and tsconfig.json, which editors read too.
 
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
+import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { ESLint } from 'eslint';
-import ts from 'typescript';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -16,14 +15,12 @@ test('ESLint', async () => {
   assert.ok(results.every(({ messages }) => messages.length === 0), report);
 });
 
-// Not tsc, which also checks the excluded scripts if others import them.
+// tsc also checks the excluded scripts if others import them, so their findings are left out.
 test('TypeScript', () => {
-  const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile);
-  const { fileNames, options, errors } = ts.parseJsonConfigFileContent(config, ts.sys, root);
-  const program = ts.createProgram(fileNames, options);
-  for (const path of fileNames.filter((name) => !name.endsWith('.d.ts'))) {
-    const file = program.getSourceFile(path);
-    errors.push(...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file));
-  }
-  assert.ok(errors.length === 0, ts.formatDiagnostics(errors, ts.createCompilerHost(options)));
+  const tsc = (...words) => spawnSync(process.execPath, ['tests/web/node_modules/typescript/bin/tsc', ...words],
+    { cwd: root, encoding: 'utf8' });
+  const { exclude } = JSON.parse(tsc('--showConfig').stdout);
+  const { stdout, stderr } = tsc('--pretty', 'false');
+  const findings = stdout.split(/^(?=\S)/m).filter((one) => one && !exclude.includes(one.split('(')[0]));
+  assert.equal(findings.join('') + stderr, '');
 });

@@ -94,7 +94,7 @@ test('the element works in a plain page', (tools) => playsFrom(tools, installed(
 if (process.env.RAFTARIUM_LONG) {
   test('the element works with Vite, built and while developing', async (tools) => {
     const cwd = installed(tools.folder);
-    run(cwd, 'npm', 'install', '--no-audit', '--no-fund', '--ignore-scripts', 'vite@6.4.6');
+    run(cwd, 'npm', 'install', '--no-audit', '--no-fund', '--ignore-scripts', 'vite@8.4.6');
     // As in a project of its own: in the checkout, Vite would take the launcher for the package.
     const before = process.cwd();
     process.chdir(cwd);

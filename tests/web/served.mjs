@@ -1,13 +1,13 @@
 // Uses a page that is already being served, for the suite `fresh`: node served.mjs URL SCREENSHOT.png
 
 import assert from 'node:assert/strict';
-import { launch, leanFlags, watchedContext } from './browser.mjs';
+import { launchLean, watchedContext } from './browser.mjs';
 import { figureOf } from './figures.mjs';
 import { Lab } from './lab.mjs';
 import { drop, logs, visit } from './steps.mjs';
 
 const [origin, screenshot] = process.argv.slice(2);
-const browser = await launch(leanFlags);
+const browser = await launchLean();
 try {
   await visit(browser, origin);
   const settings = { pixels: true, deviceScaleFactor: 1 };

@@ -16,12 +16,11 @@ const test = suite('server');
 
 const script = fileURLToPath(new URL('../../web/serve.mjs', import.meta.url));
 
-// Sends the path unchanged; fetch() would normalise it. Connects to 127.0.0.1, where the server listens, because
-// Debian's node 18 tries only the first address of "localhost".
+// Sends the path unchanged; fetch() would normalise it.
 function get(origin, path, headers = {}, method = 'GET') {
   const { hostname, port } = new URL(origin);
   return new Promise((resolve, reject) => {
-    const sent = request({ hostname, family: 4, port, path, headers, method }, (response) => {
+    const sent = request({ hostname, port, path, headers, method }, (response) => {
       const chunks = [];
       response.on('data', (chunk) => chunks.push(chunk));
       response.on('end', () => {

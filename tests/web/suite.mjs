@@ -2,17 +2,13 @@
 // browser with a temporary profile that starts on first use.
 
 import assert from 'node:assert/strict';
-import { setDefaultResultOrder } from 'node:dns';
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { serve } from '../../web/serve.mjs';
-import { launch, leanFlags, NoBrowser, sharp, watchedContext } from './browser.mjs';
+import { launchLean, NoBrowser, sharp, watchedContext } from './browser.mjs';
 import { Lab } from './lab.mjs';
-
-// The tests' servers listen on 127.0.0.1, and node 18 tries only the first address of "localhost".
-setDefaultResultOrder('ipv4first');
 
 const build = fileURLToPath(new URL('../../build/', import.meta.url));
 export const cli = resolve(process.env.RAFTARIUM_CLI || join(build, 'release/bin/raftarium-cli'));
@@ -23,13 +19,13 @@ export const declared = [];
 
 let shared = {};
 let unfinished = 0;
-const browser = () => (shared.browser ??= launch(leanFlags));
+const browser = () => (shared.browser ??= launchLean());
 
 // Returns a function that declares the test "NAME: title". `options` are those of node:test.
 export function suite(name, options = {}) {
   return (title, body) => {
     const fullName = `${name}: ${title}`;
-    // Not --test-name-pattern, with which node 18 and 20 report all other tests as skipped.
+    // Not --test-name-pattern, because `declared` must count the selected tests.
     if (!fullName.includes(selection.only) && !new RegExp(selection.only).test(fullName)) return;
     unfinished += 1;
     declared.push(test(fullName, { timeout: 120_000, ...options }, (t) => withFixtures(t, body)).then(closeAfterLast));
@@ -43,7 +39,7 @@ export function picturePath(file) {
   return join(folder, file);
 }
 
-// Not a global after(), which node 18 runs only when nothing keeps the process alive.
+// Not a global after(), which runs only when nothing keeps the process alive.
 async function closeAfterLast() {
   if (--unfinished > 0) return;
   const { site, browser: launched } = shared;

@@ -13,7 +13,7 @@ const test = suite('take');
 async function decoded({ bytes, type }) {
   const file = new Blob([Uint8Array.from(atob(bytes), (letter) => letter.charCodeAt(0))], { type });
   let /** @type {any} */ image;
-  let length = 1;
+  let length;
   if (type === 'video/webm') {
     image = Object.assign(document.createElement('video'), { src: URL.createObjectURL(file), currentTime: 0.3 });
     await new Promise((seeked, failed) => Object.assign(image, { onseeked: seeked, onerror: failed }));

@@ -58,7 +58,7 @@ const manifest = {
     './package.json': './package.json',
   },
   sideEffects: ['./element.js'],
-  engines: { node: '>=18' },
+  engines: { node: '>=26' },
 };
 const files = {
   'package.json': `${JSON.stringify(manifest, null, 2)}\n`,

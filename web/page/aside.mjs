@@ -20,7 +20,7 @@ export class Aside {
     this.onleave = () => {};
   }
 
-  /** @param {object} module em++'s */
+  /** @param {any} module em++'s */
   show(module) {
     const { shown, screen, link, preferences: { dark, reducedMotion, mac } } = this.#parts;
     if (!this.#isShown) {
