@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 # The only place of the version: the launcher and web/scripts/assemble.mjs read it from this line.
 project(Raftarium VERSION 0.11.0 DESCRIPTION "A Raft laboratory" LANGUAGES CXX)
 

@@ -27,7 +27,10 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with: { persist-credentials: false }
+      - uses: mamba-org/setup-micromamba@v3
+        with: { micromamba-version: 2.9.0-0, init-shell: none }
+      - run: .ci/tools ~/tools && echo ~/tools/bin >>"$GITHUB_PATH"
       - run: |
-          printf '%s\n' 'cmake_minimum_required(VERSION 3.25)' 'include(engine/cmake/RaftariumPins.cmake)' \
+          printf '%s\n' 'cmake_minimum_required(VERSION 4.4)' 'include(engine/cmake/RaftariumPins.cmake)' \
             'raftarium_sources(folder imgui RAFTARIUM_IMGUI_DIR imgui.h)' >fetch.cmake
           ${{ matrix.cmake }} -DRAFTARIUM_DEBIAN_MIRRORS= -P fetch.cmake

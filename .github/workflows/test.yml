@@ -10,7 +10,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # Debian 12 with git; the launcher installs the rest. --init reaps the processes that tests kill.
+    # Debian 12 with git; .ci/tools and the launcher install the rest. --init reaps the processes that tests kill.
     # The suite etcd needs 500 MB in /dev/shm, and the tests with namespaces or mounts need the privileges.
     container: { image: 'buildpack-deps:bookworm-scm', options: --init --shm-size=1g --privileged }
     env:
@@ -40,10 +40,9 @@ jobs:
           restore-keys: |
             ccache(${{ inputs.arguments }})
             ccache(--full unit)
-      # The slower suites take Go and other tools from conda-forge.
-      - if: inputs.arguments != ''
-        uses: mamba-org/setup-micromamba@v3
+      - uses: mamba-org/setup-micromamba@v3
         with: { micromamba-version: 2.9.0-0, init-shell: none }
+      - run: .ci/tools
       - run: ./raftarium test ${{ inputs.arguments }}
         env:
           HOME: /root  # Firefox does not start as root in another user's home

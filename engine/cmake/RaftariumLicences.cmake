@@ -6,7 +6,7 @@ include_guard(GLOBAL)
 #
 #   page        the site, the single file and the npm package
 #   windows     the zip
-#   native      `cmake --install` and the Debian package, which use the system's shared libraries
+#   native      `cmake --install` and the Debian package, which use the system's shared libraries except libstdc++
 #   autograder  the command line, linked statically
 #
 # Call it after the downloads. A text that is not on this machine is replaced by a line that says so, which the launcher
@@ -48,7 +48,7 @@ Version 1.1, whose text is above, under Inter.\n\n")
   _raftarium_licence(libpng IN windows        SOURCES libpng1.6 LICENSE)
   _raftarium_licence("MinGW-w64, with winpthreads" IN windows    DEBIAN mingw-w64-common)
   _raftarium_licence("libgcc and libstdc++"        IN windows    DEBIAN gcc-mingw-w64-base)
-  _raftarium_licence("libgcc and libstdc++"        IN autograder DEBIAN libstdc++6 ELSEWHERE libgcc)
+  _raftarium_licence("libgcc and libstdc++" IN native autograder DEBIAN libstdc++6 ELSEWHERE libgcc)
   _raftarium_licence("The GNU C Library" IN autograder
     FILES /usr/share/doc/libc6/copyright /usr/share/common-licenses/LGPL-2.1 ELSEWHERE glibc)
   _raftarium_licence("Round trips between cloud regions" IN ${all} FILES ${ours}assets/NOTICE)

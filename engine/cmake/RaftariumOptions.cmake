@@ -1,9 +1,10 @@
 # Compiler options of all our targets. The functions of RaftariumModule.cmake apply them, so that the CMakeLists.txt
 # of a module never mentions flags.
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # no source has modules, and scanned sources cannot share a unit
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
@@ -16,7 +17,7 @@ set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 # environment. It applies only to the compilers that the project is tested with, because newer ones have new warnings.
 option(RAFTARIUM_STRICT "Treat the warnings of tested compilers as errors" OFF)
 if(RAFTARIUM_STRICT AND NOT DEFINED CMAKE_COMPILE_WARNING_AS_ERROR)
-  if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
+  if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 17)
       OR (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15))
     set(CMAKE_COMPILE_WARNING_AS_ERROR ON)
   endif()
@@ -32,8 +33,7 @@ if(RAFTARIUM_LAB)
 endif()
 # Some of the following are on by default, so they concern the library alone too.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # False warnings of g++ 12 about inlined std::string, std::vector and std::optional (GCC bugs 105651, 105329,
-  # 80635).
+  # False warnings about inlined std::string, std::vector and std::optional (GCC bugs 105651, 105329, 80635).
   target_compile_options(raftarium_options INTERFACE
     -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds
     -Wno-maybe-uninitialized)

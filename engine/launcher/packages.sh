@@ -6,7 +6,7 @@
 packages_common="cmake ninja-build nlohmann-json3-dev libcli11-dev libpcg-cpp-dev fonts-inter fonts-jetbrains-mono
   libutfcpp-dev ca-certificates git"
 packages_native="$packages_common g++ libasio-dev zlib1g-dev libmd4c-dev doctest-dev libglfw3-dev libgl1-mesa-dev
-  libegl-dev libpng-dev libcgif-dev libdbus-1-dev libfontconfig-dev libfreetype-dev pkg-config python3"
+  libegl-dev libpng-dev libcgif-dev libdbus-1-dev libfontconfig-dev libfreetype-dev pkg-config python3 libstdc++6"
 # gcc and libc6-dev compile Snowball's compiler, which runs during the build.
 packages_page="$packages_common gcc libc6-dev emscripten nodejs esbuild"
 packages_web="$packages_page doctest-dev python3-fonttools"
@@ -44,6 +44,7 @@ other_names="
   gcc                         gcc                          gcc                 -
   libc6-dev                   -                            -                   -
   g++                         gcc-c++                      gcc                 -
+  libstdc++6                  libstdc++-static             -                   -
   g++-mingw-w64-x86-64-posix  mingw64-gcc-c++              mingw-w64-gcc       -
   mingw-w64-x86-64-dev        mingw64-winpthreads-static   -                   -
   ninja-build                 ninja-build                  ninja               ninja

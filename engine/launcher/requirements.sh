@@ -79,24 +79,25 @@ check_programs() {
 minimum() {
   case $1 in
     CMake) sed -n 's/^cmake_minimum_required(VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt ;;
-    g++ | MinGW-w64) echo 12 ;;
+    g++) echo 16 ;;
+    MinGW-w64) echo 12 ;;
     clang) echo 14 ;;
     "Apple clang") echo 15 ;;
     Emscripten) echo 3.1.6 ;;
-    Node.js) echo 18 ;;
+    Node.js) echo 26 ;;
   esac
 }
 
 # remedy TOOL
 remedy() {
   case $1 in
-    CMake) echo "Get it from https://cmake.org/download/ or from conda-forge, and put it first on PATH." ;;
-    g++) echo "Install a newer compiler and name it, for example with the package g++-12 and CC=gcc-12 CXX=g++-12." ;;
+    CMake) echo "Get it from https://cmake.org/download/, or run .ci/tools, and put it first on PATH." ;;
+    g++) echo "Install a newer compiler and name it, as in CC=gcc-16 CXX=g++-16, or run .ci/tools." ;;
     clang) echo "Install a newer compiler and name it in CXX." ;;
     "Apple clang") echo "Update Xcode or its Command Line Tools." ;;
     MinGW-w64) echo "Build the zip on Debian 12, Ubuntu 24.04 or newer." ;;
     Emscripten) echo "Activate an emsdk (https://emscripten.org), or put conda-forge's build first on PATH." ;;
-    Node.js) echo "Get it from https://nodejs.org or from conda-forge, and put it first on PATH." ;;
+    Node.js) echo "Get it from https://nodejs.org, or run .ci/tools, and put it first on PATH." ;;
   esac
 }
 

@@ -1,5 +1,5 @@
 # A project that uses the library, installed or from its sources.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES CXX)
 
 set(RAFTARIUM_SOURCE "" CACHE PATH "The library's sources; an installed one is used when empty")

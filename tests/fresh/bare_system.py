@@ -1,4 +1,4 @@
-"""A Debian system from debootstrap, with only git, certificates, sudo and a clone of this repository."""
+"""A Debian system from debootstrap, with only git, certificates, sudo, a clone of this repository and .ci/tools."""
 
 import contextlib
 import os
@@ -38,6 +38,8 @@ class BareSystem:
         subprocess.run(["git", "clone", "-q", "--no-hardlinks", "--no-checkout", ROOT, self.clone], check=True)
         subprocess.run(["git", "-C", self.clone, "checkout", "-q", "--detach", commit], check=True)
         self.run(f"chown -R student: {CLONE}", user="root")
+        shutil.copy(shutil.which("micromamba"), folder / "usr/local/bin")
+        self.run(f"MAMBA_SSL_VERIFY=/etc/ssl/certs/ca-certificates.crt {CLONE}/.ci/tools", user="root")
 
     @contextlib.contextmanager
     def start(self, command, user="student", **options):

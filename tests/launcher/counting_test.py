@@ -46,7 +46,7 @@ def run(place):
         "pytest.ini", "engine/cmake/RaftariumSuites.cmake", "tests/conftest.py", "tests/count_cases.py",
         "tests/run_test.sh", "tests/suites.sh")}
     files.update({
-        "CMakeLists.txt": "cmake_minimum_required(VERSION 3.25)\nproject(A NONE)\nenable_testing()\n"
+        "CMakeLists.txt": "cmake_minimum_required(VERSION 4.4)\nproject(A NONE)\nenable_testing()\n"
                           "add_subdirectory(tests)",
         "CMakePresets.json": json.dumps({"version": 6, "configurePresets": presets}),
         "tests/CMakeLists.txt": "include(suites.cmake)", "tests/a/a_test.py": PYTEST, "a.mjs": NODE})

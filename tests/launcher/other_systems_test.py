@@ -165,17 +165,17 @@ def test_wsl_does_not_take_the_npm_of_windows(place, folder, is_installed):
 
 def test_old_versions_in_apt_are_named_before_anything_is_installed(place):
     become_ubuntu_22_04(place, needs_update=False)
-    cmake = "CMake 3.25 or newer is needed, but apt would install version 3.22.1.\n  Get it from https://cmake.org"
-    for words, parts in ((["desktop"], [cmake, "g++ 12 or newer is needed, but apt would install version 11.2.0."]),
-                         (["film"], [cmake, "CC=gcc-12 CXX=g++-12"]), (["grade", "--gradescope", "x"], [cmake]),
-                         (["web"], [cmake, "Emscripten 3.1.6 or newer", "Node.js 18 or newer"])):
+    cmake = "CMake 4.4 or newer is needed, but apt would install version 3.22.1.\n  Get it from https://cmake.org"
+    for words, parts in ((["desktop"], [cmake, "g++ 16 or newer is needed, but apt would install version 11.2.0."]),
+                         (["film"], [cmake, "CC=gcc-16 CXX=g++-16"]), (["grade", "--gradescope", "x"], [cmake]),
+                         (["web"], [cmake, "Emscripten 3.1.6 or newer", "Node.js 26 or newer"])):
         done = place.call(*words)
         assert done.returncode == 2 and all(part in done.stderr for part in parts), done
     assert place.called("apt-get") == [], place.called("apt-get")
     # The remedies work.
-    place.tool("cmake", "", "cmake version 4.1.0")
-    place.tool("g++-12", "", "g++-12 (Ubuntu 12.3.0-1ubuntu1~22.04) 12.3.0")
-    place.environment["CXX"] = "g++-12"
+    place.tool("cmake", "", "cmake version 4.10.0")
+    place.tool("g++-16", "", "g++-16 (Ubuntu 16.1.0-1ubuntu1~22.04) 16.1.0")
+    place.environment["CXX"] = "g++-16"
     done = place.call("run", "s.json", "-q")
     assert done.returncode == 0 and not {"cmake", "g++"} & set(place.called("apt-get")[1].split()), done
 
@@ -190,14 +190,14 @@ def test_old_versions_are_also_named_if_apt_has_no_lists_yet(place):
 def test_old_programs_on_the_path_are_named(place):
     become(place, "Linux")
     for name, banner, needed, version in (
-            ("c++", "c++ (GCC) 9.5.0 20220527", "g++ 12", "9.5.0"),
+            ("c++", "c++ (GCC) 9.5.0 20220527", "g++ 16", "9.5.0"),
             ("c++", "Ubuntu clang version 13.0.1-2ubuntu2", "clang 14", "13.0.1"),
             ("c++", "Apple clang version 14.0.3 (clang-1403.0.22.14.1)", "Apple clang 15", "14.0.3"),
-            ("cmake", "cmake version 3.9.6", "CMake 3.25", "3.9.6")):
+            ("cmake", "cmake version 3.9.6", "CMake 4.4", "3.9.6")):
         place.tool(name, "", banner)
         done = place.call("build")
         said = f"{needed} or newer is needed, but {place.tools / name} is version {version}."
         assert done.returncode == 2 and said in done.stderr, done
-    place.tool("cmake", "", "cmake version 4.0.0-rc1")
+    place.tool("cmake", "", "cmake version 5.0.0-rc1")
     place.tool("c++", "", "a compiler that names no version")
     assert place.call("build").returncode == 0

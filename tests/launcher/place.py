@@ -9,10 +9,10 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 SCENARIO = '{"raftarium":1,"title":"T","duration_ms":1000,"cluster":{"members":3}}'
 # Program -> what its stand-in prints for --version: the oldest that the launcher accepts.
 BANNERS = {
-    "cmake": "cmake version 3.25.0",
-    "c++": "c++ (Debian 12.2.0-14) 12.2.0",
+    "cmake": "cmake version 4.4.0",
+    "c++": "c++ (Debian 16.1.0-1) 16.1.0",
     "em++": "emcc (Emscripten gcc/clang-like replacement + linker emulating GNU ld) 3.1.6 ()",
-    "node": "v18.0.0",
+    "node": "v26.0.0",
     "x86_64-w64-mingw32-g++-posix": "x86_64-w64-mingw32-g++-posix (GCC) 12-posix",
 }
 

@@ -10,7 +10,7 @@ CORE = Path(__file__).resolve().parents[2] / "engine/core"
 
 
 def compile_as_user(compiler, source, build, folder):
-    """Returns the program. It gets what the target raftarium::member gives: C++20, the headers and the libraries."""
+    """Returns the program. It gets what the target raftarium::member gives: C++23, the headers and the libraries."""
     found = shutil.which(compiler) or shutil.which(f"{compiler}-14")
     if not found:
         pytest.skip(f"{compiler} is not installed")
@@ -19,7 +19,7 @@ def compile_as_user(compiler, source, build, folder):
     includes = [f"-I{CORE}", *(f"-I{one}" for one in folders if one != "/usr/include")]
     libraries = [build / f"engine/core/{name}/libraftarium_{name}.a" for name in "member storage kv raft base".split()]
     program = folder / source.stem
-    done = subprocess.run([found, "-std=c++20", *includes, source, *libraries, "-pthread", "-o", program],
+    done = subprocess.run([found, "-std=c++23", *includes, source, *libraries, "-pthread", "-o", program],
                           capture_output=True, text=True, timeout=600)
     assert done.returncode == 0, done.stderr[-4000:]
     return program

@@ -124,7 +124,7 @@ def test_the_packages_bring_every_header_that_was_compiled(build, deps):
 
 
 def test_each_kind_of_new_need_is_noticed(tmp_path):
-    (tmp_path / "CMakeLists.txt").write_text("""cmake_minimum_required(VERSION 3.25)
+    (tmp_path / "CMakeLists.txt").write_text("""cmake_minimum_required(VERSION 4.4)
 project(Test CXX)
 find_program(FOUND git)
 find_program(ABSENT no-such-program)

@@ -13,7 +13,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
 def build_rules(folder, preparation, ours):
-    (folder / "CMakeLists.txt").write_text(f"""cmake_minimum_required(VERSION 3.25)
+    (folder / "CMakeLists.txt").write_text(f"""cmake_minimum_required(VERSION 4.4)
 set(CMAKE_CXX_COMPILER_FORCED ON)
 project(Test CXX)
 add_library(raftarium_options INTERFACE)

@@ -62,7 +62,7 @@ class Project:
 
     def configure(self, text=FIND, *options, lab="ON"):
         """Returns the exit status, and the output in one line."""
-        write(self.folder / "CMakeLists.txt", f"""cmake_minimum_required(VERSION 3.25)
+        write(self.folder / "CMakeLists.txt", f"""cmake_minimum_required(VERSION 4.4)
 project(Test NONE)
 set(RAFTARIUM_LAB {lab})
 include("{MODULE}")
@@ -211,7 +211,7 @@ def test_the_licences_are_those_of_the_fetched_fonts_and_the_used_emscripten(tmp
              emscripten / "system/lib/libc/musl/COPYRIGHT", emscripten / "system/lib/libcxx/LICENSE.TXT"]
     for file in files:
         write(file, f"the text of {file}; <a@b> <c@d> ${{e}}")
-    write(tmp_path / "script.cmake", f"""cmake_minimum_required(VERSION 3.25)
+    write(tmp_path / "script.cmake", f"""cmake_minimum_required(VERSION 4.4)
 include("{MODULE}")
 include("{MODULE.with_name('RaftariumLicences.cmake')}")
 raftarium_sources(unused snowball OWN COPYING)
@@ -224,7 +224,7 @@ raftarium_write_licences(page licences.txt)""")
 
 def test_macos_flushes_the_drive_and_hides_no_failure(tmp_path):
     program = tmp_path / "macos_disk"
-    run("g++", "-std=c++20", "-I", ROOT / "engine/core", ROOT / "tests/systems/macos_disk.cpp", "-o", program)
+    run("g++", "-std=c++23", "-I", ROOT / "engine/core", ROOT / "tests/systems/macos_disk.cpp", "-o", program)
     cases = {
         ("sync", 0, EIO): "F_FULLFSYNC = 0, errno 0, 10",
         ("sync", EIO, 0): f"F_FULLFSYNC = -1, errno {EIO}, 10",

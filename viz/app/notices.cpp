@@ -16,7 +16,7 @@ void Notices::show(const Notice& notice) {
 void Notices::say(const std::string& notice, bool bad) {
   covered_.reset();
   show({notice, bad});
-  if (bad && notice.find('\n') != std::string::npos) show_report("That did not work", notice);
+  if (bad && notice.contains('\n')) show_report("That did not work", notice);
 }
 
 void Notices::show_progress(const std::string& text) {

@@ -26,7 +26,7 @@ std::string manual_url(const std::filesystem::path& manual, const std::string& p
   for (const char c : path) {
     // Letters beyond ASCII stay as they are: Windows does not read escaped bytes as UTF-8.
     const auto byte = static_cast<unsigned char>(c);
-    if (byte > ' ' && kReserved.find(c) == std::string_view::npos) {
+    if (byte > ' ' && !kReserved.contains(c)) {
       url += c;
     } else {
       url += base::percent_escape(byte);
@@ -36,7 +36,7 @@ std::string manual_url(const std::filesystem::path& manual, const std::string& p
 }
 
 std::string redirect_to_anchor(const std::string& url, const std::filesystem::path& folder) {
-  if (url.find('#') == std::string::npos || !folder.is_absolute()) return url;
+  if (!url.contains('#') || !folder.is_absolute()) return url;
   std::string html = R"(<!doctype html><meta charset="utf-8"><meta http-equiv="refresh" content="0;url=)";
   for (const char c : url) html += c == '&' ? "&amp;" : std::string(1, c);  // manual_url escapes quotes
   html += "\">\n";

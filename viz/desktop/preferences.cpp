@@ -42,7 +42,7 @@ std::string escaped_path(std::string_view path) {
 std::string unescaped_path(std::string_view text) {
   std::string path = base::unescape_bytes(text, '%');
   try {
-    if (path.find('\0') == std::string::npos && std::filesystem::path(path).is_absolute()) return path;
+    if (!path.contains('\0') && std::filesystem::path(path).is_absolute()) return path;
   } catch (
       const std::filesystem::filesystem_error&) {  // NOLINT(bugprone-empty-catch): not UTF-8, on Windows
   }

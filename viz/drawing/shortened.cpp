@@ -39,7 +39,7 @@ Words note(Words shown, std::string_view whole) {
 // Two texts may be shortened alike. A panel draws a text soon after shortening it, so the later one counts.
 Words in_full(std::string_view drawn) {
   const Texts& all = texts();
-  if (all.shown.size() == 0 || drawn.find("…") == std::string_view::npos) return {};
+  if (all.shown.size() == 0 || !drawn.contains("…")) return {};
   for (std::size_t i = all.shown.size(); i-- > 0;) {
     const std::size_t at = drawn.find(all.shown[i]);
     // An ellipsis alone would be found in any text that has one.

@@ -19,8 +19,7 @@ constexpr float kOutOfSight = 600;  // px around a list that are drawn too
 // Returns a file and line. A path that is too wide loses its front, which tells least.
 std::string place_within(const logs::History& history, const Pen& pen, logs::Place line, float width) {
   std::string place = history.collection().place(line);
-  while (place.find('/') != std::string::npos && text_width(pen, place) > width)
-    place.erase(0, place.find('/') + 1);
+  while (place.contains('/') && text_width(pen, place) > width) place.erase(0, place.find('/') + 1);
   return place;
 }
 

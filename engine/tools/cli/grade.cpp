@@ -53,7 +53,7 @@ base::Result<std::vector<classroom::Exercise>> exercises_in(const std::string& f
 base::Result<gradebook::Assignment> assignment_in(const std::string& given,
                                                   const std::vector<classroom::Exercise>& more) {
   std::error_code error;
-  if (given.find('=') != std::string::npos && !fs::exists(given, error))
+  if (given.contains('=') && !fs::exists(given, error))
     return gradebook::read_assignment("--set", given, more);
   const auto text = json::read_given_file(given);
   return text ? gradebook::read_assignment(base::printable(given), *text, more) : text.error();

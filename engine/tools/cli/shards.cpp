@@ -40,7 +40,7 @@ base::Result<std::pair<std::uint64_t, std::uint64_t>> read_seed_range(const std:
 
 base::Result<hunt::Seeds> with_shard(hunt::Seeds seeds, const std::string& shard) {
   if (shard.empty()) return seeds;
-  const auto read = shard.find('/') == std::string::npos ? std::nullopt : two_numbers(shard, "/");
+  const auto read = shard.contains('/') ? two_numbers(shard, "/") : std::nullopt;
   if (!read || read->first == 0 || read->first > read->second || read->second > hunt::kMaxShards) {
     return base::Error{base::text("--shard: expected I/N as in 2/4, with I from 1 to N and N up to ",
                                   hunt::kMaxShards, ", got \"", shard, "\"")};

@@ -20,5 +20,7 @@ raftarium_executable(
   DEPENDS cluster member storage raft kv base
   EXCEPTIONS)
 target_compile_options(raftarium_cluster PUBLIC ${RAFTARIUM_COROUTINE_FLAGS})
+# g++ inlines only the operator delete of Asio's coroutines, and then takes its free() for a mismatch.
+target_compile_options(raftarium-cluster PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
 find_package(Threads REQUIRED)
 target_link_libraries(raftarium_cluster PUBLIC Threads::Threads)

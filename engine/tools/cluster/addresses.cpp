@@ -35,8 +35,7 @@ bool is_host_name(std::string_view host) {
     return false;
   const std::string_view last = host.substr(host.rfind('.') + 1);
   return host.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_.") == std::string_view::npos &&
-         host.find("..") == std::string_view::npos &&
-         last.find_first_not_of("0123456789") != std::string_view::npos;
+         !host.contains("..") && last.find_first_not_of("0123456789") != std::string_view::npos;
 }
 
 base::Result<IpAddresses> ips_of(const tcp::resolver::results_type& results,
@@ -74,7 +73,7 @@ base::Result<HostAndPort> parse_address(const std::string& address) {
   const auto refuse = [&](const char* expected) {
     return base::Error{base::text("expected ", expected, ", got \"", base::one_line(address), '"')};
   };
-  if (address.find("://") != std::string::npos) return refuse("HOST:PORT without a scheme");
+  if (address.contains("://")) return refuse("HOST:PORT without a scheme");
   const std::size_t colon = address.rfind(':');
   if (colon == std::string::npos || address.ends_with(']'))
     return refuse("HOST:PORT, such as 127.0.0.1:8201");
@@ -93,7 +92,7 @@ base::Result<HostAndPort> parse_address(const std::string& address) {
 }
 
 std::string address_of(const std::string& host, unsigned port) {
-  const bool needs_brackets = host.find(':') != std::string::npos && !host.starts_with('[');
+  const bool needs_brackets = host.contains(':') && !host.starts_with('[');
   return needs_brackets ? base::text('[', host, "]:", port) : base::text(host, ':', port);
 }
 

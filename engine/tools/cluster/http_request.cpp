@@ -28,7 +28,7 @@ BadRequest bad_escape() { return {400, "expected %25 for each % in the address"}
 bool is_token(std::string_view text) {
   constexpr std::string_view kOthers = "!#$%&'*+-.^_`|~";
   return !text.empty() && std::all_of(text.begin(), text.end(), [&](unsigned char c) {
-    return std::isalnum(c) != 0 || kOthers.find(static_cast<char>(c)) != std::string_view::npos;
+    return std::isalnum(c) != 0 || kOthers.contains(static_cast<char>(c));
   });
 }
 
@@ -214,7 +214,7 @@ ChunkedBody::State ChunkedBody::take(std::string& bytes, std::string& body, std:
       if (left_ > 0) break;
       state_ = State::AfterData;
     }
-    if (rest.find('\n') == std::string_view::npos) {
+    if (!rest.contains('\n')) {
       if (rest.size() > kMaxLine) state_ = State::Invalid;
       break;
     }

@@ -271,7 +271,7 @@ base::Result<Plan> parse_plan(const std::string& directory, std::string_view byt
 }
 
 std::string format_plan(const Plan& plan) {
-  const std::string_view end = plan.text.find("\r\n") == std::string::npos ? "\n" : "\r\n";
+  const std::string_view end = plan.text.contains("\r\n") ? "\r\n" : "\n";
   std::vector<std::string> missing = lines_for(plan);
   std::string text;
   for (const PlanLine& line : split_lines(plan.text)) {

@@ -86,7 +86,7 @@ std::string parameter(std::string_view value, std::string_view wanted) {
     if (lowered(before(name, '*')) != wanted) continue;
     std::string_view text = trimmed(after(pair, '='));
     if (text.size() > 1 && text.front() == '"') text = text.substr(1, text.size() - 2);
-    if (name.back() == '*' && found.empty() && text.find('\'') != kNone)
+    if (name.back() == '*' && found.empty() && text.contains('\''))
       text = after(after(text, '\''), '\'');  // after the encoding and the language
     found += name.back() == '*' ? base::unescape_bytes(text, '%') : from_words(text);
   }
@@ -96,7 +96,7 @@ std::string parameter(std::string_view value, std::string_view wanted) {
 bool is_of_no_use(std::string_view type) {
   const std::string_view kind = before(type, '/');
   return kind == "image" || kind == "audio" || kind == "video" || kind == "font" || type == "text/css" ||
-         type.find("signature") != kNone;
+         type.contains("signature");
 }
 
 }  // namespace
@@ -104,7 +104,7 @@ bool is_of_no_use(std::string_view type) {
 bool has_mail_header(std::string_view text) {
   bool any = false;
   if (is_postmark(text)) text = after(text, '\n');
-  for (; text.find('\n') != kNone; text = after(text, '\n')) {
+  for (; text.contains('\n'); text = after(text, '\n')) {
     const std::string_view line = without_return(before(text, '\n'));
     if (line.empty()) return any;
     if (line[0] != ' ' && line[0] != '\t' && field_name(line).empty()) return false;
@@ -115,7 +115,7 @@ bool has_mail_header(std::string_view text) {
 
 bool is_quoted_body(std::string_view text) {
   std::size_t broken = 0;
-  for (; text.find('\n') != kNone; text = after(text, '\n')) {
+  for (; text.contains('\n'); text = after(text, '\n')) {
     const std::string_view line = without_return(before(text, '\n'));
     if (line.size() > kLongestSent) return false;
     if (line.size() >= kShortestBroken && line.back() == '=') ++broken;

@@ -67,7 +67,7 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
   }
   std::vector<std::string> known;
   std::map<std::string, std::string> markdown;  // of the teacher's lessons and chapters, by name
-  if (given->text().find("#t=") != std::string::npos) {
+  if (given->text().contains("#t=")) {
     const auto tasks = classroom::tasks_in(given->text());
     if (!tasks) return base::Error{file + ": " + tasks.error().message};
     for (const classroom::OwnTask& task : *tasks) {

@@ -384,7 +384,7 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
     if (marks && column < *marks) --*marks;
   }
   if (table.header.size() < whole.header.size()) tables.details = whole;
-  if (!system.separators.empty() && system.separators.find(table.separator) == std::string_view::npos)
+  if (!system.separators.empty() && !system.separators.contains(table.separator))
     table.separator = system.separators.front();
   table.quotes_all = system.spelling == Spelling::AllQuoted;
   tables.notes = notes_on_saved_table(book, *roster);

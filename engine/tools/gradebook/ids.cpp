@@ -159,12 +159,12 @@ std::string plain_id(std::string_view id) {
 }
 
 std::string login_in(const std::string& id) {
-  const std::string local = id.find('@') == std::string::npos ? id : id.substr(0, id.find_first_of("+@"));
+  const std::string local = id.contains('@') ? id.substr(0, id.find_first_of("+@")) : id;
   return plain_id(local.substr(local.find('\\') + 1));
 }
 
 bool may_share_login(const std::string& a, const std::string& b) {
-  if (a.find('@') == std::string::npos || b.find('@') == std::string::npos) return true;
+  if (!a.contains('@') || !b.contains('@')) return true;
   const std::string first = "." + a.substr(a.find('@') + 1);
   const std::string second = "." + b.substr(b.find('@') + 1);
   return first.ends_with(second) || second.ends_with(first);

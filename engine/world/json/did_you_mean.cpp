@@ -136,7 +136,7 @@ std::string without_case(std::string_view word) {
     const base::Character c = base::character_at(word, at);
     at += std::max<std::size_t>(1, c.bytes);
     const char32_t code = c.code >= 0xff01 && c.code <= 0xff5e ? c.code - 0xfee0 : c.code;
-    if (c.bytes == 0 || std::u32string_view(U"_- .").find(code) != std::u32string_view::npos) continue;
+    if (c.bytes == 0 || std::u32string_view(U"_- .").contains(code)) continue;
     base::append_utf8(out, code >= U'A' && code <= U'Z' ? code - U'A' + U'a' : code);
   }
   return out;

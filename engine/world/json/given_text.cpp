@@ -126,7 +126,7 @@ std::optional<std::size_t> keep_fenced(std::string& text) {
     const std::string_view inside = std::string_view(text).substr(found->begin, found->end - found->begin);
     const std::size_t begin = inside.find_first_not_of(" \t\r\n>");
     const bool object = begin != std::string_view::npos && inside[begin] == '{';
-    const bool scenario = object && inside.find("raftarium") != std::string_view::npos;
+    const bool scenario = object && inside.contains("raftarium");
     if (scenario && kept_is_scenario) return found->begin + begin;
     if (scenario || (object && !kept)) {
       kept = found;

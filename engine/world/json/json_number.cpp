@@ -16,7 +16,7 @@ std::optional<IntegerPart> integer_part(std::string_view number) {
   for (const char c : written_exponent) {
     if (c >= '0' && c <= '9') exponent = std::min(exponent * 10 + (c - '0'), kBeyondAnyText);
   }
-  if (written_exponent.find('-') != std::string_view::npos) exponent = -exponent;
+  if (written_exponent.contains('-')) exponent = -exponent;
 
   const auto append = [&](std::uint64_t digit) {
     if (part.magnitude > (std::numeric_limits<std::uint64_t>::max() - digit) / 10) return false;

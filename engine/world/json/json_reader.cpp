@@ -107,7 +107,7 @@ class TreeBuilder {
     if (first >= 'a') return text_.substr(begin, first == 'f' ? 5 : 4);
     std::size_t end = first == '-' ? begin + 1 : begin;
     const auto take = [&](std::string_view one_of) {
-      const bool is_next = end < text_.size() && one_of.find(text_[end]) != std::string_view::npos;
+      const bool is_next = end < text_.size() && one_of.contains(text_[end]);
       end += is_next ? 1 : 0;
       return is_next;
     };
@@ -206,7 +206,7 @@ class TreeBuilder {
     }
     if (rest.starts_with('#') || rest.starts_with("//") || rest.starts_with("/*"))
       return fail(at_, "JSON has no comments: remove this one");
-    const bool is_quote = kOtherQuotes.find(base::character_at(rest, 0).code) != std::u32string_view::npos;
+    const bool is_quote = kOtherQuotes.contains(base::character_at(rest, 0).code);
     return fail(at_, base::text("expected ", is_quote ? "straight double quotes (\")" : expected, ", got ",
                                 token_in_words(rest)));
   }

@@ -59,7 +59,7 @@ base::Result<Row> row_of(const Experiment& experiment, const Variant& variant) {
   Row row{.note = variant.note, .changes = variant.changes, .options = experiment.options};
   std::string lines;
   for (const std::string& change : variant.changes) {
-    if (change.find('\n') != std::string::npos || change.find('=') == std::string::npos)
+    if (change.contains('\n') || !change.contains('='))
       return base::Error{"expected NAME=VALUE on one line, such as pre_vote=false"};
     const auto is_option = take_run_option(experiment.question, change, row.options);
     if (!is_option) return is_option.error();

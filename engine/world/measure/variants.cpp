@@ -113,7 +113,7 @@ base::Status check_sweep_values(std::string_view name, std::span<const std::stri
   const std::string_view last = values.back();
   const bool has_unit =
       last.find_first_of("0123456789") == 0 && last.find_last_of("%BbkKMG") == last.size() - 1;
-  const auto has_pair = [](std::string_view value) { return value.find('/') != std::string_view::npos; };
+  const auto has_pair = [](std::string_view value) { return value.contains('/'); };
   for (const std::string_view value : values) {
     const bool is_bare = value != "0" && value.find_first_not_of("0123456789.") == std::string_view::npos;
     const char* expected = has_unit && is_bare && value.size() < 4 ? "a unit on every value"
@@ -144,7 +144,7 @@ std::size_t end_of_expression(std::string_view sweep, std::size_t at) {
 base::Result<std::vector<std::string_view>> values_of_sweep(std::string_view sweep) {
   const std::size_t equals = std::min(sweep.find('='), sweep.size());
   const bool is_rule = lab::changeable_rule_named(base::trimmed(sweep.substr(0, equals))) != nullptr;
-  const char separator = sweep.find('|') == std::string_view::npos ? ',' : '|';
+  const char separator = sweep.contains('|') ? '|' : ',';
   std::vector<std::string_view> values;
   for (std::size_t at = equals + 1; at < sweep.size();) {
     const std::size_t end =

@@ -19,7 +19,7 @@ bool is_word_byte(char c) {
 // Unicode's spaces beyond ASCII, including those without width.
 bool is_blank(char32_t code) {
   constexpr std::u32string_view kSingle = U"\u00a0\u00ad\u1680\u202f\u205f\u2060\u3000\ufeff";
-  return (code >= 0x2000 && code <= 0x200b) || kSingle.find(code) != std::u32string_view::npos;
+  return (code >= 0x2000 && code <= 0x200b) || kSingle.contains(code);
 }
 
 bool has_form_of_name(std::string_view text) {
@@ -74,7 +74,7 @@ bool Names::operator==(const Names& other) const {
 
 bool is_name_byte(char byte) {
   return is_word_byte(byte) || static_cast<unsigned char>(byte) >= 0x80 ||
-         std::string_view("-.:/@[]").find(byte) != std::string_view::npos;
+         std::string_view("-.:/@[]").contains(byte);
 }
 
 base::Status check_name(const Names& names, raft::NodeId node) {

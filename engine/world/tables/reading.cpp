@@ -88,8 +88,8 @@ void ignore_remarks(reader::Sheet& sheet, const reader::ServerRow& server) {
   for (const auto& [remark, position, is_enclosed] : server.parsed.remarks) {
     // In "Before: ann: 1 1 2", the field "ann: 1" has taken the first entry.
     const bool may_have_entry =
-        position > 0 || (remark.find(": ") != std::string::npos &&
-                         reader::Tokens(remark)[0].meaning == reader::Meaning::None);
+        position > 0 ||
+        (remark.contains(": ") && reader::Tokens(remark)[0].meaning == reader::Meaning::None);
     const bool is_between = may_have_entry && position < server.parsed.entries.size();
     sheet.ignore(sheet.rows[server.row].line, remark, "a remark",
                  is_enclosed  ? Place::InEntry
@@ -133,7 +133,7 @@ base::Status add_server(reader::Sheet& sheet, const reader::ServerRow& server) {
   const std::string& padding = server.parsed.padding;
   if (!padding.empty() && !server.parsed.entries.empty())
     sheet.ignore(text.line, padding, "empty cells after the log", reader::Discard::Place::Remark);
-  if (reader::has_any(padding, ".") || padding.find("·") != std::string::npos)
+  if (reader::has_any(padding, ".") || padding.contains("·"))
     sheet.assume("A dot is an empty cell, and does not stand for further entries.");
   if (!server.parsed.has_log && !server.parsed.unknown && !sheet.is_one_line)
     sheet.assume("A row without entries is an empty log. Write ? for an unknown one.");

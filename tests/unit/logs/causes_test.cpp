@@ -299,13 +299,13 @@ TEST_CASE("every product links to its own procedures, and etcd also to answers o
   for (const logs::Procedure& procedure : known.procedures) {
     CAPTURE(procedure.text);
     EXPECT(procedure.page.starts_with("https://"));
-    EXPECT(logs::contains(procedure.text, path) == (procedure.product == "etcd"));
+    EXPECT(procedure.text.contains(path) == (procedure.product == "etcd"));
     const std::vector<std::string_view> parts = logs::split(procedure.text, "?answer=");
     for (std::size_t i = 1; i < parts.size(); ++i) ids.emplace(logs::up_to(parts[i], "'. "));
   }
   EXPECT(ids.size() >= 4);
   for (const std::string& id : ids)
-    EXPECT_MESSAGE(logs::contains(handbook, base::text(R"("id": ")", id, '"')), id);
+    EXPECT_MESSAGE(handbook.contains(base::text(R"("id": ")", id, '"')), id);
   for (const char* product : {"etcd", "consul", "nomad", "vault", "tikv", "pd", "cockroachdb", "kafka"}) {
     for (const char* name : {"replace", "remove", "recover"}) {
       CAPTURE(product);
@@ -318,9 +318,8 @@ TEST_CASE("every product links to its own procedures, and etcd also to answers o
   // A member that came back need not be removed.
   EXPECT(first_finding({"elected", "20 c failed", "60 b peer_up peer=a"})
              .remedy.ends_with("own documentation."));
-  EXPECT(!logs::contains(
-      first_finding({"elected", "20 c failed", "24 c started", "60 b peer_up peer=c"}).remedy,
-      "documentation"));
+  EXPECT(!first_finding({"elected", "20 c failed", "24 c started", "60 b peer_up peer=c"})
+              .remedy.contains("documentation"));
 }
 
 TEST_CASE("only a majority that has lost its data leads to a recovery") {
@@ -514,12 +513,12 @@ TEST_CASE("a removed member is neither counted as down nor to be started") {
   const std::string grown = after_recovery(
       "stopping", {"44 d started", "45 a configuration voters=a,d", "49 d stopping", "80 a stopping"});
   CAPTURE(grown);
-  EXPECT(logs::contains(grown, "and so was d."));
-  EXPECT(logs::contains(grown, "Do not start b and c with the old data"));
+  EXPECT(grown.contains("and so was d."));
+  EXPECT(grown.contains("Do not start b and c with the old data"));
   const std::string forced = after_recovery("failed reason=panic", {"90 a slow_apply"});
   CAPTURE(forced);
-  EXPECT(!logs::contains(forced, "Start it again"));
-  EXPECT(logs::contains(forced, "Do not start b and c"));
+  EXPECT(!forced.contains("Start it again"));
+  EXPECT(forced.contains("Do not start b and c"));
 }
 
 TEST_CASE("a dead leader that others still miss is said to be down at the end") {
@@ -527,7 +526,7 @@ TEST_CASE("a dead leader that others still miss is said to be down at the end") 
                                      "80 b peer_down peer=a reason=refused"};
   EXPECT(first_finding(sample).what.ends_with("; a is still down when the logs end, after at least 60 s."));
   sample.emplace_back("81 a started term=1");
-  EXPECT(!logs::contains(first_finding(sample).what, "still down"));
+  EXPECT(!first_finding(sample).what.contains("still down"));
 }
 
 TEST_CASE("the log of one side does not tell which side is cut off") {
@@ -541,8 +540,8 @@ TEST_CASE("the log of one side does not tell which side is cut off") {
     for (const logs::Finding& finding : account.diagnosis.findings) told += finding.what + finding.why;
     for (const logs::Sentence& sentence : account.story) told += sentence.what;
     CAPTURE(told);
-    EXPECT(!logs::contains(told, "cut off"));
-    EXPECT(!logs::contains(told, "not cover"));
+    EXPECT(!told.contains("cut off"));
+    EXPECT(!told.contains("not cover"));
   }
 }
 
@@ -554,7 +553,7 @@ TEST_CASE("the members that the logs name are not counted as all voters") {
   const logs::Finding down =
       first_finding({"0 a leader term=1", "0.1 a configuration voters=a,b", "20 b failed reason=panic",
                      "22 a no_quorum", "30 a candidate term=2"});
-  EXPECT(!logs::contains(down.what, "of the 2 voters"));
+  EXPECT(!down.what.contains("of the 2 voters"));
 }
 
 TEST_CASE("a leader from before the logs ends when the next one begins with their first line") {

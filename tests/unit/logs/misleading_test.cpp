@@ -25,11 +25,11 @@ void expect_answer(const LogLines& lines, const LogLines& says, const LogLines& 
   CAPTURE(answer);
   for (const std::string& words : says) {
     CAPTURE(words);
-    EXPECT(logs::contains(answer, words));
+    EXPECT(answer.contains(words));
   }
   for (const std::string& words : never) {
     CAPTURE(words);
-    EXPECT(!logs::contains(answer, words));
+    EXPECT(!answer.contains(words));
   }
 }
 

@@ -84,7 +84,7 @@ TEST_CASE("a line keeps its level in every format") {
     if (found.empty()) continue;
     CAPTURE(found[0]);
     EXPECT(found[0].starts_with(row.first));
-    EXPECT(logs::contains(found[0], "gear stuck"));
+    EXPECT(found[0].contains("gear stuck"));
   }
 }
 
@@ -131,15 +131,15 @@ TEST_CASE("templates are ranked by level, by onset near the trouble and by rarit
          "error 1: app: rare, error 2: app: often, error 1: app: early and warning 1: app: minor");
   const std::string report = report_on(lines);
   EXPECT(report.find("the disk of the leader a") < report.find("Unexplained: 4 errors and 1 warning"));
-  EXPECT(logs::contains(report, "app: rare"));
+  EXPECT(report.contains("app: rare"));
 }
 
 TEST_CASE("rare errors do not hide one that floods the log") {
   std::vector<std::string> lines(50, hclog(1, "[ERROR] app: flood"));
   for (std::size_t i = 0; i < 30; ++i) lines.push_back(hclog(2, "[ERROR] app: " + word_for(i)));
   const std::string report = report_on(lines);
-  EXPECT(logs::contains(report, "app: flood"));
-  EXPECT(logs::contains(report, "21 more messages"));
+  EXPECT(report.contains("app: flood"));
+  EXPECT(report.contains("21 more messages"));
 }
 
 TEST_CASE("an unexplained warning rules out \"no trouble\", and an error is trouble") {
@@ -167,7 +167,7 @@ TEST_CASE("an error of the system is looked up in a line of any level") {
         "I0301 10:00:00.000000 1 a.go:1] dial tcp 10.0.0.2:80: connect: no route to host",
         "app: handshake: x509: certificate signed by unknown authority"}) {
     CAPTURE(line);
-    EXPECT(logs::contains(report_on({line}), "Only a guess: "));
+    EXPECT(report_on({line}).contains("Only a guess: "));
   }
 }
 
@@ -190,11 +190,10 @@ TEST_CASE("the number of templates is bounded, and a flood of warnings leaves ro
 TEST_CASE("a report invents no fraction, no date and no totals") {
   const std::string leads = R"( [INFO] raft: Node at 10.0.0.1:8300 [Leader] entering Leader state)";
   const std::string report = report_on({"2026/03/01 17:54:15" + leads});
-  EXPECT(logs::contains(report, "17:54:15  10.0.0.1:8300 leads"));
-  EXPECT(logs::contains(report, "\nat least 1 member, 1 leader term"));
-  EXPECT(
-      logs::contains(report_on({"2026/03/01 17:54:15" + leads, "2026/03/01 17:54:19.250 [INFO] app: on"}),
-                     "17:54:15  10.0.0.1:8300 leads"));
-  EXPECT(!logs::contains(report_on({"17:54:15" + leads}), "01-01"));
-  EXPECT(!logs::contains(report_on({"ERROR gear stuck"}), "0 "));
+  EXPECT(report.contains("17:54:15  10.0.0.1:8300 leads"));
+  EXPECT(report.contains("\nat least 1 member, 1 leader term"));
+  EXPECT(report_on({"2026/03/01 17:54:15" + leads, "2026/03/01 17:54:19.250 [INFO] app: on"})
+             .contains("17:54:15  10.0.0.1:8300 leads"));
+  EXPECT(!report_on({"17:54:15" + leads}).contains("01-01"));
+  EXPECT(!report_on({"ERROR gear stuck"}).contains("0 "));
 }

@@ -66,7 +66,8 @@ inline const std::vector<CaptionClaim> kCaptionClaims{
      }},
     {"# of # copies were enough",
      [](const Frame& f, ClaimNumbers n) {
-       const MemberView& leader = claimed_server(f, {f.focus->server.value()});
+       ClaimNumbers focused{f.focus->server.value()};
+       const MemberView& leader = claimed_server(f, focused);
        const std::vector<raft::ProgressView>& peers = leader.status.progress;
        const auto confirmed = std::count_if(peers.begin(), peers.end(), [&](const raft::ProgressView& one) {
          return !one.is_learner && one.match >= f.focus->index;

@@ -101,8 +101,8 @@ Opener::Job Opener::visit(HistoryEntry entry) {
     if (!done) mistakes += (mistakes.empty() ? "" : "; ") + done.error().message;
   };
   note(import_tasks(entry.link));
-  const bool has_work = content.link.find('#') != std::string::npos || content.has(Kind::Table) ||
-                        content.has(Kind::Experiment);
+  const bool has_work =
+      content.link.contains('#') || content.has(Kind::Table) || content.has(Kind::Experiment);
   if (entry.lost_session && !has_work)
     note(base::Error{"This session is no longer stored: a device keeps the last twelve"});
   const bool is_bare = content.kind == Kind::Unknown && !entry.has_file && !links_dialog(parts);

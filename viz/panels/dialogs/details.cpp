@@ -25,7 +25,7 @@ void lay_out_details(const Frame& frame, const DecisionMark& mark, Column& colum
   column.paragraph(ui.mono(type::kBody, theme.text), fields, "details.fields");
   Words effects(mark.gist.what == mark.title ? mark.gist.why : mark.gist.what + " " + mark.gist.why);
   for (const DecisionMark::Sentence& one : mark.side_effects)
-    effects += "\n" + Words(one.what) + (effects.find(one.why) == Words::npos ? " " + one.why : "");
+    effects += "\n" + Words(one.what) + (effects.contains(one.why) ? "" : " " + one.why);
   Words counted;
   for (const MemberView& voter : frame.members) {
     if (mark.tally.yes[static_cast<std::size_t>(voter.id.value())])

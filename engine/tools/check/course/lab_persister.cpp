@@ -45,7 +45,7 @@ std::string effect_of(std::string_view body) {
     std::erase_if(statement, [](char c) { return c <= ' ' || c == '(' || c == ')'; });
     if (const std::size_t at = statement.find(kClone); at != std::string::npos)
       statement.erase(at, kClone.size());
-    if (!statement.empty() && statement.find(".mu.") == std::string::npos) effect += statement + ";";
+    if (!statement.empty() && !statement.contains(".mu.")) effect += statement + ";";
   }
   return effect;
 }

@@ -37,8 +37,7 @@ std::int64_t measure_election_ms(const Setup& setup) {
 // Go's runtime ends a program that shares a channel between the bubble and a package variable.
 bool has_left_the_bubble(const Line& line) {
   return line.kind == Line::Kind::Said &&
-         (line.text.find("outside bubble") != std::string::npos ||
-          line.text.find("all goroutines are asleep") != std::string::npos);
+         (line.text.contains("outside bubble") || line.text.contains("all goroutines are asleep"));
 }
 
 // Plays a random run twice. Returns why the solution cannot be judged in virtual time, or an empty text.
@@ -88,7 +87,7 @@ class SolutionBuilder {
     if (!overlay) return in_real_time(overlay.error().message);
     if (const auto status = compile("-tags virtualtime -overlay " + base::shell_word(*overlay)); !status) {
       const std::string& output = status.error().message;
-      if (output.find("\n# 6.5840/raft\n") != std::string::npos) return status.error();
+      if (output.contains("\n# 6.5840/raft\n")) return status.error();
       return in_real_time(base::text("with the edits to the runtime of ", go->version, ", ", output, "\n",
                                      go_install_advice()));
     }

@@ -300,7 +300,7 @@ class ClueFinder {
       const auto fields = json::view_of(steps_.message_at(reply)->text).fields();
       return steps_.input_of(at_) == reply ||
              std::any_of(fields.begin(), fields.end(), [&](const json::JsonView::Field& field) {
-               return field.name.find("ndex") != std::string_view::npos && field.value.count() >= index;
+               return field.name.contains("ndex") && field.value.count() >= index;
              });
     };
     const std::vector<std::size_t> replies = std::exchange(peer.stale_replies, {});

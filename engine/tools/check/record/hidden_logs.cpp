@@ -24,7 +24,7 @@ std::optional<EntryPosition> position_in(const Line& message, std::string_view w
   std::optional<std::uint64_t> index;
   for (const auto& [written, value] : json::view_of(message.text).fields()) {
     const std::string name = letters_of(written);
-    if (name.find(which) == std::string::npos || !value.number()) continue;
+    if (!name.contains(which) || !value.number()) continue;
     if (name.ends_with("term")) term = value.count();
     if (name.ends_with("index") || name.ends_with("idx")) index = value.count();
   }
@@ -239,7 +239,7 @@ class LogInferrer {
     if (const Offer* const carrier =
             last_offer([&](const Offer& one) { return one.entry_at(index) != nullptr; })) {
       const CarriedEntry& entry = *carrier->entry_at(index);
-      if (entry.json.find(first.text) != std::string_view::npos) {
+      if (entry.json.contains(first.text)) {
         clues_.by_line[carrier->line].add(base::text("has entry ", index, " of term ", entry.position.first,
                                                      ", but ", server_name(server), " keeps its own"),
                                           cause::kConflictKept);

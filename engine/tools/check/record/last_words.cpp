@@ -32,7 +32,7 @@ constexpr std::string_view kFailureMarks[] = {"Traceback (most recent call last)
 
 bool begins_failure(const Line& said) {
   return std::any_of(std::begin(kFailureMarks), std::end(kFailureMarks),
-                     [&](std::string_view mark) { return said.text.find(mark) != std::string::npos; });
+                     [&](std::string_view mark) { return said.text.contains(mark); });
 }
 
 struct Deafness {

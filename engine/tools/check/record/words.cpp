@@ -47,7 +47,7 @@ constexpr EventSentence kEventSentences[] = {{"started", "starts in term T"},
 
 bool has_any(const std::string& text, std::initializer_list<std::string_view> words) {
   return std::any_of(words.begin(), words.end(),
-                     [&](std::string_view word) { return text.find(word) != std::string::npos; });
+                     [&](std::string_view word) { return text.contains(word); });
 }
 
 std::string cut_to(std::string_view text, std::size_t most) {
@@ -60,7 +60,7 @@ std::string reported_in_words(const Line& line, std::size_t servers) {
       std::find_if(std::begin(kEventSentences), std::end(kEventSentences),
                    [&](const EventSentence& row) { return row.event == reported.event; });
   const auto lacks = [&](char letter, bool is_reported) {
-    return !is_reported && known->says.find(letter) != std::string_view::npos;
+    return !is_reported && known->says.contains(letter);
   };
   if (known == std::end(kEventSentences) || reported.pre_vote || reported.refused ||
       lacks('T', reported.has_term) || lacks('P', reported.peer != raft::kNone))

@@ -86,7 +86,7 @@ class Zip : public Archive<archive::ZipStream> {
 
 bool is_of_macos(std::string_view path) {
   const std::string_view name = path.substr(path.rfind('/') + 1);
-  return name.starts_with("._") || name == ".DS_Store" || path.find("__MACOSX/") != kNone;
+  return name.starts_with("._") || name == ".DS_Store" || path.contains("__MACOSX/");
 }
 
 void Container::begin_entry(const std::string& path, LineSink& sink) {

@@ -28,7 +28,7 @@ std::string without_breaks(std::string_view text, bool at_blanks) {
 }
 
 bool has_open_object(std::string_view text) {
-  return (text.find("{\"") != kNone || text.starts_with("{\n")) && trimmed(text).back() != '}';
+  return (text.contains("{\"") || text.starts_with("{\n")) && trimmed(text).back() != '}';
 }
 
 // Fluent Bit writes `[0] tag: [1766012599.311, {"log"=>"the line"}]`, or the same with a JSON object. Returns the line
@@ -41,7 +41,7 @@ std::string_view without_forwarding(std::string_view text) {
   Scan scan(text);
   if (!scan.take_until("\"log\"=>\"") && !scan.take_until("\"message\"=>\"")) return text;
   const std::size_t end = scan.rest().rfind("\", \"", scan.rest().find("\"=>"));
-  return scan.rest().substr(0, scan.rest().find("\"=>") == kNone ? scan.rest().size() - 2 : end);
+  return scan.rest().substr(0, scan.rest().contains("\"=>") ? end : scan.rest().size() - 2);
 }
 
 }  // namespace
@@ -136,7 +136,7 @@ void Joiner::flush() {
   std::string& text = waiting_.text;
   if (text.empty()) return;
   // An object shows by itself where it was cut.
-  waiting_.is_cut = breaks_ == 0 && width_.cuts(text) && text.find("{\"") == kNone;
+  waiting_.is_cut = breaks_ == 0 && width_.cuts(text) && !text.contains("{\"");
   if (waiting_.is_cut) text = std::string(whole_words(text));
   if (std::exchange(breaks_, 0) > 0) join();
   take_(waiting_);
@@ -177,7 +177,7 @@ Joiner::Completeness Joiner::rate(std::string_view text, bool was_cut) {
   std::size_t names = 0;
   for (const Introduction& introduction : reading_.introductions) {
     for (const std::string_view name : {introduction.id, introduction.name, introduction.address})
-      names += name.find(' ') != kNone ? 0 : much(name.size());
+      names += name.contains(' ') ? 0 : much(name.size());
   }
   if (!reading_.is_event) return {!record_.is_cut, false, 0, 0, names, 0};
   // An id is short if it was joined in the wrong place.

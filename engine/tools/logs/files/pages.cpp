@@ -44,8 +44,8 @@ class Page : private formats::HtmlSink {
     const std::size_t at = past_blanks(text, 0);
     if (at + 1 >= text.size()) return false;
     if (text[at] == '<' && (is_letter(text[at + 1]) || text[at + 1] == '!')) return true;
-    return contains(text, "<br>") || contains(text, "<br/>") || contains(text, "<br />") ||
-           (contains(text, "&quot;") && !contains(text, "\""));
+    return text.contains("<br>") || text.contains("<br/>") || text.contains("<br />") ||
+           (text.contains("&quot;") && !text.contains("\""));
   }
 
   std::string operator()(std::string_view bytes) {
@@ -92,7 +92,7 @@ class Strings {
     if (text.starts_with('b')) return is_quote(1);
     // A string with at least one escape. In a table's cells, quotes are doubled instead.
     const std::string_view first = text.substr(0, json::end_of_quoted(text, 0));
-    return text.starts_with('"') && (contains(first, "\\\"") || contains(first, "\\n"));
+    return text.starts_with('"') && (first.contains("\\\"") || first.contains("\\n"));
   }
 
   std::string operator()(std::string_view bytes) {

@@ -44,7 +44,7 @@ std::string member_in(std::string_view text, bool is_command = false) {
     if (number_in(word) && word_list("numbered").has(before)) word.insert(0, lowered(before));
     before = word;
     const bool is_version =
-        word.size() > 1 && ((lower(word[0]) == 'v' && is_digit(word[1])) || word.find('.') != kNone);
+        word.size() > 1 && ((lower(word[0]) == 'v' && is_digit(word[1])) || word.contains('.'));
     if (word.empty() || !is_letter(word[0]) || !is_digit(word.back()) || is_version ||
         has_generated_id(word) || word_list("no_members").has(word)) {
       // A caption with other words may mention a member that it is not about.
@@ -63,7 +63,7 @@ std::string member_in(std::string_view text, bool is_command = false) {
 std::size_t end_of_prompt(std::string_view line) {
   if (line.starts_with("$ ")) return 2;
   const std::string_view first = up_to(line, " ");
-  if (first.find('@') == kNone || first.find('"') != kNone) return 0;
+  if (!first.contains('@') || first.contains('"')) return 0;
   const std::size_t end = line[0] == '[' ? line.find(']') + 1 : first.size() - 1;
   return end < line.size() && (line[end] == '#' || line[end] == '$') ? end + 1 : 0;
 }
@@ -95,7 +95,7 @@ std::string_view quote_before(std::string_view line, std::size_t at) {
 std::size_t end_of_quotation(std::string_view line, std::size_t at) {
   const std::string_view mark = quote_before(line, at);
   std::size_t end = mark.empty() ? kNone : line.find(mark, at);
-  while (mark != "`" && end != kNone && std::string_view("=[({:, ").find(line[end - 1]) != kNone) {
+  while (mark != "`" && end != kNone && std::string_view("=[({:, ").contains(line[end - 1])) {
     const std::size_t closes = line.find(mark, end + 1);
     if (closes == kNone) break;
     end = line.find(mark, closes + 1);
@@ -140,7 +140,7 @@ Prose::Is Prose::read_fence(std::string_view& line) {
   const std::size_t until = std::max(from, line.find_last_not_of("`~") + 1);
   const bool closes = line.size() - until >= 3;
   line = trimmed(line.substr(from, until - from));
-  const bool is_log = line.find(' ') != kNone;  // a single word names the language
+  const bool is_log = line.contains(' ');  // a single word names the language
   if ((from >= 3) != closes) is_fenced_ = !is_fenced_;
   ends_part_ = !is_fenced_;
   return !is_log ? Is::Text : closes ? Is::Excerpt : Is::Log;
@@ -154,7 +154,7 @@ bool Prose::is_caption(std::string_view line) const {
   if (!line.ends_with(':') || line.find_first_of("[]{}=\"") != kNone || begins_record(line)) return false;
   // The continuation of a wrapped line may end with a colon too.
   return !after_log_ || is_capitalised(line) ||
-         (line.find(' ') == kNone && !member_in(line).empty() && !is_hex_digit(line[0]));
+         (!line.contains(' ') && !member_in(line).empty() && !is_hex_digit(line[0]));
 }
 
 Prose::Is Prose::classify(std::string_view& line) {

@@ -89,11 +89,11 @@ std::unique_ptr<LineSink> make_table(LineSink& sink, std::string_view line) {
     const std::size_t line_at = column_of(Holds::Line, names);
     const std::size_t time_at = column_of(Holds::Time, names);
     // A sentence may list such words too: "Attached: config, log, picture".
-    const bool is_prose = time_at == kNone && contains(line, ", ");
+    const bool is_prose = time_at == kNone && line.contains(", ");
     if (line_at == kNone || is_prose || !all_of(names, is_name)) continue;
     // The names of a parsed line stay: "msg", "jsonpayload.msg".
-    if (names[line_at] != "msg" && !contains(names[line_at], ".")) names[line_at] = "message";
-    if (time_at != kNone && !contains(names[time_at], ".")) names[time_at] = "time";
+    if (names[line_at] != "msg" && !names[line_at].contains(".")) names[line_at] = "message";
+    if (time_at != kNone && !names[time_at].contains(".")) names[time_at] = "time";
     return std::make_unique<Table>(sink, between, std::move(names), line_at);
   }
   return nullptr;

@@ -55,16 +55,16 @@ std::string_view as_written(std::string_view line, std::string& held) {
   // Mails add a > to every part of a line that they wrap.
   while (!line.empty() && line[0] == '>') line.remove_prefix(line.size() > 1 && line[1] == ' ' ? 2 : 1);
   const auto hold = [&](std::string text) { line = held = std::move(text); };
-  if (contains(line, "\x1b")) hold(without_colours(line));
-  if (any_of(kBlanks, [&](const Rewrite& one) { return contains(line, one.first); }))
+  if (line.contains("\x1b")) hold(without_colours(line));
+  if (any_of(kBlanks, [&](const Rewrite& one) { return line.contains(one.first); }))
     hold(rewritten(line, kBlanks));
   // If a plain quote is left, the program itself wrote the escapes.
-  for (int i = 0; i < kMaxEscapes && contains(line, "&") && !contains(line, "\""); ++i)
+  for (int i = 0; i < kMaxEscapes && line.contains("&") && !line.contains("\""); ++i)
     hold(formats::unescape_html(line));
   // Few lines have any curly quote, but many have = and {.
-  const auto has = [&](std::string_view opening) { return contains(line, opening); };
-  if (contains(line, "\xe2\x80") && any_of(kBentOpenings, has)) hold(rewritten(line, kBent));
-  if (contains(line, "{\\\"") && !contains(line, "{\"")) hold(rewritten(line, kEscaped));
+  const auto has = [&](std::string_view opening) { return line.contains(opening); };
+  if (line.contains("\xe2\x80") && any_of(kBentOpenings, has)) hold(rewritten(line, kBent));
+  if (line.contains("{\\\"") && !line.contains("{\"")) hold(rewritten(line, kEscaped));
   // The row's other cells have no names, so they are dropped.
   if (const std::size_t cell = line.find("\"{\"\""); cell != kNone)
     hold(rewritten(line.substr(cell + 1), kDoubled));

@@ -83,7 +83,7 @@ std::string_view time_in(const Fields& fields) {
   std::string_view time = fields.get("ts", "time");
   if (time.empty()) time = BestFields(fields, rank_of)[Holds::Time];
   // "3/1/2026, 10:00 AM" is ambiguous, and must not be taken for 3 seconds since 1970.
-  return time.find_first_of("/.") < 3 && time.find(' ') != kNone ? std::string_view() : time;
+  return time.find_first_of("/.") < 3 && time.contains(' ') ? std::string_view() : time;
 }
 
 std::string_view source_in(Fields& fields) {

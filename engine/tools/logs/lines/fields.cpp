@@ -58,7 +58,7 @@ bool Fields::enter(std::string_view outer) {
 }
 
 std::string_view Fields::unescaped(std::string_view raw) {
-  return raw.find('\\') == kNone ? raw : hold(json::unescaped(raw));
+  return raw.contains('\\') ? hold(json::unescaped(raw)) : raw;
 }
 
 std::string_view Fields::unquoted(std::string_view raw) {

@@ -81,7 +81,7 @@ void SearchWord::add(std::string_view message, bool of_raft) {
   message = message.substr(0, kMaxSearchedBytes);
   of_raft_ = of_raft_ && (of_raft || has_word(message, "raft"));
   const std::string plain = words_.empty() ? std::string() : lowered(message);
-  const auto is_missing = [&](const std::string& word) { return plain.find(word) == kNone; };
+  const auto is_missing = [&](const std::string& word) { return !plain.contains(word); };
   // In a long log, nearly every line leaves the words as they are.
   if (any_of(words_, is_missing)) {
     for (std::string& word : words_) word = common_part(word, message);

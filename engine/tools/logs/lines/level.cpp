@@ -79,8 +79,8 @@ bool is_harmless_mention(std::string_view text, std::size_t at, std::size_t end)
 bool is_crash(std::string_view text) {
   static const WordList& openings = word_list("crash_openings");
   return any_of(openings.words, [&](std::string_view opening) { return begins_with(text, opening); }) ||
-         (text.starts_with("thread '") && contains(text, "panicked at")) ||
-         (text.ends_with("' failed.") && contains(text, "Assertion"));
+         (text.starts_with("thread '") && text.contains("panicked at")) ||
+         (text.ends_with("' failed.") && text.contains("Assertion"));
 }
 
 }  // namespace
@@ -156,7 +156,7 @@ bool is_exception(std::string_view text) {
   const std::string_view name =
       text.substr(0, end_of_run(text, 0, [](char c) { return is_word_char(c) || c == '.' || c == '$'; }));
   const bool is_class = name.ends_with("Exception") || (name.ends_with("Error") && name != "Error");
-  return is_class && (name.size() == text.size() ? contains(name, ".") : text[name.size()] == ':');
+  return is_class && (name.size() == text.size() ? name.contains(".") : text[name.size()] == ':');
 }
 
 Level level_by_words(std::string_view text) {

@@ -259,7 +259,7 @@ bool read_levelled(std::string_view text, Record& record) {
 void read_bare(std::string_view text, Record& record) {
   split_logger(text, record);
   // People also paste hclog's messages without their time and logger.
-  if (!record.logger.empty() || (!record.stamp && contains(text, ": "))) split_pairs(record);
+  if (!record.logger.empty() || (!record.stamp && text.contains(": "))) split_pairs(record);
 }
 
 // Reads the rest after the time. Returns false if it only removed another prefix from `text`.

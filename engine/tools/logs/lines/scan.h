@@ -36,7 +36,6 @@ std::size_t end_of_run(std::string_view text, std::size_t at, const Test& test) 
 inline std::size_t past_blanks(std::string_view text, std::size_t at) {
   return end_of_run(text, at, is_space);
 }
-inline bool contains(std::string_view text, std::string_view part) { return text.find(part) != kNone; }
 // The text before the first of the marks, or all of it.
 inline std::string_view up_to(std::string_view text, std::string_view marks) {
   return text.substr(0, marks.size() == 1 ? text.find(marks[0]) : text.find_first_of(marks));

@@ -45,7 +45,7 @@ std::string text_of(const Record& record, const Saying& saying) {
   };
   if (!is_generic(record.dialect)) {
     for (const std::string& key : word_list("quoted_fields").words) {
-      if (text.find(record.fields.get(key)) == kNone) add(key, record.fields.get(key));
+      if (!text.contains(record.fields.get(key))) add(key, record.fields.get(key));
     }
     return text;
   }

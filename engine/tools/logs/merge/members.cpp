@@ -375,7 +375,7 @@ class Census {
     const unsigned known = id | (member.address.empty() || is_anywhere(member.address) ? 0U : kAddress);
     // Only hashicorp/raft and its products call a peer by anything but its id.
     if (!has_hashicorp_ || is_uuid(member.name)) return known | kId;
-    if (contains(member.name, ":")) return known | kAddress;
+    if (member.name.contains(":")) return known | kAddress;
     return member.name == member.id ? known : known | kName;
   }
 

@@ -86,7 +86,7 @@ std::string message_of(const Record& record) {
   std::string text = record.logger.empty() ? "" : std::string(record.logger) + ": ";
   const auto add = [&](std::string_view key, std::string_view value) {
     if (value.empty() || text.size() > TemplateTable::kMaxTextBytes) return;
-    const std::string_view quote = contains(value, " ") ? "\"" : "";
+    const std::string_view quote = value.contains(" ") ? "\"" : "";
     text.append(1, ' ').append(key).append(1, '=').append(quote).append(value).append(quote);
   };
   const std::string_view body = record.body;
@@ -170,7 +170,7 @@ Level level_of(const WholeLine& line, const Record& record, const Reading& readi
   level = std::max(level, reading.level_if_incomplete);
   // A program may pass on the output of another one at its own level.
   if (level == Level::Info && !reading.known &&
-      (begins_like_error(record.message) || contains(record.message, "[ERROR]")))
+      (begins_like_error(record.message) || record.message.contains("[ERROR]")))
     return std::max(level, level_in(record.message));
   if (level != Level::Unknown || is_generic(record.dialect)) return level;
   // A JSON document, such as a scenario, is no log.
@@ -286,7 +286,7 @@ bool TemplateTable::add(const WholeLine& line, std::uint32_t file, const Record&
   if (level < Level::Warning && !complains) {
     // The tables have searched most lines already, but not those that may be sentences.
     const bool may_hint = level == Level::Info && !occurrence.is_known &&
-                          (reading.has_error_words || (!record.stamp && contains(record.body, ": ")));
+                          (reading.has_error_words || (!record.stamp && record.body.contains(": ")));
     if (!may_hint || guess_for(record.body).empty()) return false;
   }
   if (!is_understood) {

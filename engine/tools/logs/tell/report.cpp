@@ -52,7 +52,7 @@ std::string untold_line(const History& history) {
 std::string markdown(const std::string& text) {
   std::string out;
   for (const char c : base::printable(text)) {
-    if (std::string_view("\\`*_{}[]<>#|&~").find(c) != std::string_view::npos) out += '\\';
+    if (std::string_view("\\`*_{}[]<>#|&~").contains(c)) out += '\\';
     out += c;
   }
   return out;

@@ -172,7 +172,7 @@ Answer useless_address(In in) {
     if (in.history.member(member).name != address) found.other_detail = in.history.member(member).name;
     // Prefer a line that shows the address.
     const auto shows = [&](const Event& one) {
-      return contains(in.history.collection().text(one), address);
+      return in.history.collection().text(one).contains(address);
     };
     const Event* best = first_of(in.history.between(event.time_us, event.time_us + kNearbyUs), shows);
     found.prove(best == nullptr ? &event : best);
@@ -386,7 +386,7 @@ Answer missed_leader(In in) {
 // The case's line is about an attempt to connect, as Go reports it.
 Answer while_dialing(In in) {
   return holds(!in.about.lines.empty() &&
-               contains(in.history.collection().text(*in.about.lines[0]), "dial "));
+               in.history.collection().text(*in.about.lines[0]).contains("dial "));
 }
 
 // One of the case's lines contains these words, which are in lower case.

@@ -37,7 +37,7 @@ std::string rounded_time(const History& history, const Fact& fact, TimeUs time_u
   std::string text = when(history, time_us);
   const TimeUs span_us = fact.until_us - fact.from_us;
   const bool whole = span_us <= 0 || span_us >= 10 * kSecondUs || fact.goes_on;
-  if (contains(text, ".")) text.resize(text.size() - (whole ? 4 : span_us >= kSecondUs ? 2 : 0));
+  if (text.contains(".")) text.resize(text.size() - (whole ? 4 : span_us >= kSecondUs ? 2 : 0));
   return text;
 }
 

@@ -114,7 +114,7 @@ std::string server_states(std::string_view condition, const sim::World& world) {
           status.hard_state.vote == raft::kNone ? "none" : base::text('S', status.hard_state.vote.value()));
     }
     all += state;
-    if (condition.find(base::text('S', i, '.')) != std::string::npos) named += state;
+    if (condition.contains(base::text('S', i, '.'))) named += state;
   }
   return (named.empty() ? all : named).substr(2);
 }

@@ -66,7 +66,7 @@ base::Result<ContentRuns> runs_in(const Content& content, RunEnd end) {
     }
     if (const base::Status fits = content.expect(ContentKind::Scenario); !fits) return fits.error();
   }
-  const bool is_built_in = content.links_scenario() && content.link.find("#s=") == std::string::npos;
+  const bool is_built_in = content.links_scenario() && !content.link.contains("#s=");
   auto scenario = is_built_in ? linked_scenario(query) : lab::open_given(content.name, content.bytes);
   if (!scenario) return scenario.error();
   return ContentRuns{std::move(*scenario), query};

@@ -38,7 +38,7 @@ std::string name_of_copy(const embedded::File& copy) {
 // The oldest copy that is not older than `version`. Returns nullptr if today's file is meant.
 const embedded::File* find_copy(std::span<const embedded::File> copies, const std::string& name,
                                 const char* ending, int version) {
-  if (name.find('.') != std::string::npos) return nullptr;
+  if (name.contains('.')) return nullptr;
   for (const Release& release : kReleases) {
     const std::string file = name + release.mark + ending;
     for (const embedded::File& copy : copies) {

@@ -38,7 +38,7 @@ std::string as_markdown(const std::string& text) {
   constexpr std::string_view kMarkup = "\\`*_[]()<>#+-.!~&=${|:?^";
   std::string markdown;
   for (const char c : text) {
-    if (kMarkup.find(c) != std::string_view::npos) markdown += '\\';
+    if (kMarkup.contains(c)) markdown += '\\';
     markdown += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
   }
   return markdown;

@@ -197,7 +197,7 @@ class Reader {
       const std::string path = FieldReader::item("answers", answer.place);
       if (answer.right.has_value() != (exercise_.several || exercise_.states_answers()))
         fields_.complain(path, R"(expected "right" in all answers or in none; "several" needs it)");
-      if (exercise_.several && answer.says.find(", ") != std::string::npos)
+      if (exercise_.several && answer.says.contains(", "))
         fields_.complain(path, R"(with "several", expected an answer without a comma)");
     }
     if (exercise_.several && (root_.contains("reasons") || root_.contains("goals")))

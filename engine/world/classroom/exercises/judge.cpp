@@ -256,7 +256,7 @@ AnswerSet chosen_in(const Exercise& exercise, std::string_view says) {
   const std::string list = ", " + std::string(says) + ", ";
   AnswerSet chosen = 0;
   for (const Answer& answer : exercise.answers) {
-    if (list.find(", " + answer.says + ", ") != std::string::npos) chosen |= AnswerSet{1} << answer.place;
+    if (list.contains(", " + answer.says + ", ")) chosen |= AnswerSet{1} << answer.place;
   }
   // Each part has to be an answer, in any order.
   return answer_of(exercise, chosen).size() == says.size() ? chosen : 0;
@@ -473,7 +473,7 @@ std::vector<std::string> check(const Exercise& exercise, std::size_t students) {
         complain(name + " takes " + std::to_string(judgement.acts) + " acts, more than par");
       } else if (s > 0 && judgement.solved) {
         complain(name + " solves it");
-      } else if (s > 0 && judgement.says.find(sample.hears) == std::string::npos) {
+      } else if (s > 0 && !judgement.says.contains(sample.hears)) {
         complain(name + " hears \"" + judgement.says + "\", expected \"" + sample.hears + "\"");
       }
     }

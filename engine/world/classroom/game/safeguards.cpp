@@ -197,7 +197,7 @@ std::string what_saved(const sim::World& world, const Turn& turn, const sim::Cho
   for (const MistakeKind kind : mistakes_in(turn, choice)) {
     const std::string fact = is_dangerous(kind) ? safeguards.against(kind) : "";
     if (fact.empty()) break;
-    if (all.find(fact) == std::string::npos) all += (all.empty() ? "" : " ") + fact;
+    if (!all.contains(fact)) all += (all.empty() ? "" : " ") + fact;
   }
   return all;
 }

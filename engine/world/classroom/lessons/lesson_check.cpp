@@ -128,7 +128,7 @@ std::string complex_scripts_in(std::string_view text) {
   std::string names;
   for (std::size_t at = 0; at < text.size(); ++at) {
     const std::string_view script = base::complex_script(base::character_at(text, at).code);
-    if (names.find(script) == std::string::npos) names.append(names.empty() ? "" : ", ").append(script);
+    if (!names.contains(script)) names.append(names.empty() ? "" : ", ").append(script);
   }
   return names;
 }

@@ -5,7 +5,7 @@
 namespace raftarium::lab {
 
 bool has_scenario(std::string_view block) {
-  return block.find("\"raftarium\"") != std::string_view::npos || json::has_field(block, "raftarium");
+  return block.contains("\"raftarium\"") || json::has_field(block, "raftarium");
 }
 
 std::optional<Predicate> read_predicate(json::FieldReader& reader, const json::Json& object,

@@ -56,7 +56,7 @@ bool is_in_a_log(const sim::World& world, const std::string& value) {
     const raft::Status status = world.member(node).status();
     for (raft::Index index = status.last_index; index >= status.first_index; index = index - 1) {
       if (!term_at(world, node, index)) break;
-      if (content_at(world, node, index).find(value) != std::string::npos) return true;
+      if (content_at(world, node, index).contains(value)) return true;
     }
   }
   return false;

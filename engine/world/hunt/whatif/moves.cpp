@@ -86,7 +86,7 @@ RandomMoves::RandomMoves(const sim::WorldConfig& cluster, std::uint32_t scale, b
       at = std::max(at + 1, std::from_chars(at, end, number).ptr);
       if (number > 2 && number <= kLargestConstant) constants_.push_back(number);
     }
-    favours_terms_ = favours_terms_ || (!constants_.empty() && text.find("Term") != std::string_view::npos);
+    favours_terms_ = favours_terms_ || (!constants_.empty() && text.contains("Term"));
   }
 }
 

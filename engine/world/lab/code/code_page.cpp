@@ -65,7 +65,7 @@ struct MarkFacts {
     const std::uint64_t left = operand(text.front());
     const std::uint64_t right = operand(text.back());
     if (text[1] == '!') return left != right;
-    return text.find(left < right ? '<' : left > right ? '>' : '=') != std::string_view::npos;
+    return text.contains(left < right ? '<' : left > right ? '>' : '=');
   }
 
   bool is_rule(std::size_t index, std::string_view name) const {
@@ -321,7 +321,7 @@ std::vector<DialectFold> dialect_folds(const Definition& source, raft::Dialect d
   std::vector<DialectFold> folds;
   for (std::size_t line = source.head; line < source.lines.size(); ++line) {
     const std::string_view text = code(line);
-    const auto has = [&](std::string_view part) { return text.find(part) != std::string_view::npos; };
+    const auto has = [&](std::string_view part) { return text.contains(part); };
     if (!text.starts_with("if (") || !has(kUses) || has("||") || has("!(") || text.ends_with("&&"))
       continue;
     const std::string_view rest = text.substr(text.find(kUses) + kUses.size());

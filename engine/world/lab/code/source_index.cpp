@@ -98,8 +98,7 @@ const Definition* callee_of(std::string_view before, std::string_view name, cons
     if (before.ends_with(receiver)) return definition_named(base::text(scope, name));
   }
   if (before.ends_with('.') || before.ends_with("->") || before.ends_with("::")) return nullptr;
-  if (caller.text().find(base::text("auto ", name, " =")) != std::string_view::npos)
-    return nullptr;  // a lambda
+  if (caller.text().contains(base::text("auto ", name, " ="))) return nullptr;  // a lambda
   const std::string scope = caller.name.substr(0, caller.name.rfind(':') + 1);
   if (const Definition* sibling = definition_named(base::text(scope, name))) return sibling;
   // ChangedRules derives from BugSwitches, and that from Rules.
@@ -123,9 +122,7 @@ SourceToken first_source_token(std::string_view rest) {
   while (size < rest.size() && is_identifier_char(rest[size])) ++size;
   const std::string_view word = rest.substr(0, size);
   if (word[0] <= '9') return {Kind::Literal, word};
-  return {
-      kCppKeywords.find(base::text(' ', word, ' ')) != std::string_view::npos ? Kind::Keyword : Kind::Plain,
-      word};
+  return {kCppKeywords.contains(base::text(' ', word, ' ')) ? Kind::Keyword : Kind::Plain, word};
 }
 
 }  // namespace

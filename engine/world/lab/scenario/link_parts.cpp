@@ -40,7 +40,7 @@ LinkParts parts_of_link(std::string_view link) {
   // People also append options to the link of a scenario or a task. "&d=" is a document.
   const std::size_t options = parts.fragment.find('&');
   if ((parts.fragment.starts_with("#s=") || parts.fragment.starts_with("#t=")) &&
-      options != std::string::npos && parts.fragment.find("&d=") == std::string::npos) {
+      options != std::string::npos && !parts.fragment.contains("&d=")) {
     parts.query += parts.fragment.substr(options + (parts.query.empty() ? 1 : 0));
     parts.fragment.resize(options);
   }

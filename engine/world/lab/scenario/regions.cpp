@@ -76,7 +76,7 @@ RegionMatch region_for(std::string_view site) {
   if (is_zone) plain.pop_back();
   const std::string word = ' ' + plain + ' ';
   for (const OtherNames& row : kOtherNames) {
-    if (plain == row.azure || base::text(' ', row.nearby, ' ').find(word) != std::string::npos)
+    if (plain == row.azure || base::text(' ', row.nearby, ' ').contains(word))
       return {&kRegions.at(region_named(row.region)), plain == row.azure};
   }
   return {};

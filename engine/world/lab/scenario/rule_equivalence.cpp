@@ -67,7 +67,7 @@ bool can_occur(Condition condition, const Values& v) {
 }
 
 bool mentions(std::string_view expression, const Variable& variable) {
-  return expression.find(variable.name) != std::string_view::npos;
+  return expression.contains(variable.name);
 }
 
 // How many of the rule's values to vary. The last one of these two rules can always be 0, and stays so if it is unused.

@@ -145,7 +145,7 @@ SettingInfo info_of(const sim::Setting& field, const std::string& name) {
     info.kind = SettingKind::Time;
   } else if (name.ends_with("_per_million")) {
     info.kind = SettingKind::Chance;
-  } else if (name.ends_with("_bytes") || name.find("_size") != std::string::npos) {
+  } else if (name.ends_with("_bytes") || name.contains("_size")) {
     info.kind = SettingKind::Bytes;
   }
   return info;

@@ -173,7 +173,7 @@ std::string warning_about_site(const sim::Sites& sites, std::size_t site) {
     if (!meant.empty() && !is_numbered)
       return base::text(quoted_site(name), " is not a cloud region, so it is a new site. Did you mean \"",
                         meant, "\"?");
-    if (names.size() > 1 || name.find(' ') == std::string::npos) return {};
+    if (names.size() > 1 || !name.contains(' ')) return {};
     return quoted_site(name) + " is a single site. Separate sites with commas.";
   }
   for (std::size_t other = 0; other < names.size() && !match.is_exact; ++other) {

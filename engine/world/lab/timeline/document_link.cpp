@@ -33,7 +33,7 @@ base::Result<std::string> with_document(const std::string& link, KeptSession ses
   session.scenario = without_release(std::move(session.scenario));
   const auto folded = fold(to_json(session));
   if (!folded) return folded.error();
-  return link + (link.find('#') == std::string::npos ? "#d=" : "&d=") + *folded;
+  return link + (link.contains('#') ? "&d=" : "#d=") + *folded;
 }
 
 std::string document_in_link(std::string_view link) {

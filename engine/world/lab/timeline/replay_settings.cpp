@@ -127,7 +127,7 @@ base::Result<Scenario> with_linked_settings(Scenario scenario, std::string_view 
 
 base::Result<Scenario> compared_in_link(const Timeline& a, const std::string& value,
                                         const BuiltInScenario& built_in) {
-  const bool is_name = !value.empty() && value.find('=') == std::string::npos && built_in;
+  const bool is_name = !value.empty() && !value.contains('=') && built_in;
   auto scenario = value.starts_with(kWholeScenario) ? from_link("#s=" + value.substr(kWholeScenario.size()))
                   : is_name                         ? built_in(value)
                                                     : replay_with_link(a, value);

@@ -5,7 +5,7 @@
 // In its body, `co_yield n` reports n simulated events, and `co_await` gives the result of another one. It begins with
 // the first advance(), so whatever it takes by reference must outlive it. Destroying it ends its work.
 //
-// g++ 12 destroys an aggregate twice if it is made with braces inside a `co_await` expression. Give it a name first.
+// MinGW-w64 12 destroys an aggregate twice if it is made with braces inside a `co_await` expression. Name it first.
 
 #include <cstdint>
 #include <cstdlib>

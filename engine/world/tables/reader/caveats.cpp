@@ -34,9 +34,8 @@ bool has_term_columns(const TextRow& row, const Header& header) {
   if (header.indexes.size() < 2) return false;
   std::string text = lower_case(row.source);
   std::erase(text, ' ');
-  return std::all_of(header.indexes.begin(), header.indexes.end(), [&](std::uint64_t index) {
-    return text.find("term" + std::to_string(index)) != std::string::npos;
-  });
+  return std::all_of(header.indexes.begin(), header.indexes.end(),
+                     [&](std::uint64_t index) { return text.contains("term" + std::to_string(index)); });
 }
 
 bool has_falling_terms(const ServerRow& server) {
@@ -92,7 +91,7 @@ base::Status check_crash(Sheet& sheet, std::size_t at, const std::vector<ServerR
 // Whether the name is a list or a range of names: "A/B", "A-C", "etcd-0..2". So is "n1-3", unless all names are built
 // like it.
 bool joins_names(const std::string& name, const std::vector<ServerRow>& servers) {
-  if (has_any(name, "/") || name.find("..") != std::string::npos) return true;
+  if (has_any(name, "/") || name.contains("..")) return true;
   const auto series_of = [](const std::string& part) { return label_of(Tokens(part + ':'), {}).series; };
   for (std::size_t at = name.find_first_of("-_", 1); at < name.size();
        at = name.find_first_of("-_", at + 1)) {
@@ -178,8 +177,7 @@ base::Status check_caveats(Sheet& sheet, const Header& header, const std::vector
                      ". Add a row with ? for each.");
       if (header.indexes.empty() && header.rulers.empty() &&
           mentions(text, " index indexes indices indexed based ") &&
-          (mentions(text, " zero ") || text.find(" 0") != std::string::npos ||
-           text.find("0-") != std::string::npos))
+          (mentions(text, " zero ") || text.contains(" 0") || text.contains("0-")))
         sheet.assume("The first entry of each log has index 1.");
       if (tells_non_voter(text)) sheet.assume("All servers are voters. Leave out the logs of the others.");
     }

@@ -149,7 +149,7 @@ class DiscardChecker {
     // Above the logs, a word and a number is a title.
     const bool is_short_row = discard.line > first_line_ && tokens.size() == 2 && tokens[0].is_name() &&
                               subject_of(tokens[0].text, discard.place) == Subject::UnknownWord &&
-                              marks_.find('\0') != std::string::npos && is_term_of_table(tokens[1]);
+                              marks_.contains('\0') && is_term_of_table(tokens[1]);
     // Among logs without names, any line of numbers and signs may be one, except a date or "2/7". So may a
     // line with numbers whose bracket is never closed.
     const auto numbers = std::count_if(tokens.begin(), tokens.end(),
@@ -283,7 +283,7 @@ class DiscardChecker {
 
   // Whether the name and its mark could begin a row of this table. In a remark, "ci=2" is only a field.
   bool may_be_server(const Owner& owner, Place place) const {
-    const bool has_usual_mark = marks_.find(owner.mark) != std::string::npos;
+    const bool has_usual_mark = marks_.contains(owner.mark);
     const bool is_heading = place == Place::Header && meaning_of(owner.word) == Meaning::Log;  // "log[]"
     return owner.subject == Subject::Server ||
            (owner.subject == Subject::UnknownWord && has_free_names_ && has_usual_mark &&
@@ -456,9 +456,7 @@ std::optional<std::string> doubtful_remark(const TextRow& row, const ParsedRow& 
     return token.is_word() && is_among(" # // % ", token.text);
   });
   const std::string comment = sign == tokens.end() ? "" : row.plain.substr(sign->end);
-  const auto is_in_comment = [&](const std::string& part) {
-    return comment.find(part) != std::string::npos;
-  };
+  const auto is_in_comment = [&](const std::string& part) { return comment.contains(part); };
   bool in_list = false;  // each further number of "nextIndex=4 3 2" is a remark of its own
   for (const Remark& remark : parsed.remarks) {
     if (in_list && number_in(remark.text)) continue;

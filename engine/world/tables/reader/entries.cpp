@@ -435,8 +435,8 @@ void note_other_readings(Sheet& sheet, const Header& header, const ServerRows& s
                    " are entries, although the header has fewer indexes.");
     // Without a header, the longest log shows where the columns are.
     const TextRow& top = sheet.rows[header.indexes.empty() ? longest->row : *header.row];
-    const bool has_columns = header.indexes.empty() ? sheet.rows[row].plain.find("  ") != std::string::npos
-                                                    : !is_digit(top.plain[0]);
+    const bool has_columns =
+        header.indexes.empty() ? sheet.rows[row].plain.contains("  ") : !is_digit(top.plain[0]);
     const auto cells = top.separator == ' ' && has_columns
                            ? words_under(top, sheet.rows[row], parsed.label.tokens)
                            : std::nullopt;

@@ -38,7 +38,7 @@ base::Status check_brackets(const std::vector<TextRow>& lines) {
 
 bool is_border(std::string_view line) {
   const std::string_view bare = base::trimmed(line);
-  const auto has = [&](const char* part) { return bare.find(part) != std::string_view::npos; };
+  const auto has = [&](const char* part) { return bare.contains(part); };
   return consists_of(bare, "-=+|:_~ \t") && bare != "--" &&
          (has("--") || has("|-") || has("+-") || has(":-") || has("==") || has("___") || has("~~~"));
 }
@@ -262,7 +262,7 @@ std::vector<std::string> logs_in_line(const std::string& line, bool is_nested, S
     const auto is_log = [](const std::string& log) { return consists_of(log, "0123456789Tt_-?@, "); };
     if (logs.size() > 1 && std::all_of(logs.begin(), logs.end(), is_log) &&
         std::any_of(logs.begin(), logs.end(), has_two_numbers) &&
-        (separator != '/' || line.find(" / ") != std::string::npos))
+        (separator != '/' || line.contains(" / ")))
       return logs;
   }
   return {};

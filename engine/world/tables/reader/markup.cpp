@@ -50,20 +50,19 @@ std::size_t skip_command(std::string& line, std::size_t at, std::string& plain, 
   while (line[end] >= 'a' && line[end] <= 'z') ++end;
   const std::string name = base::text(' ', line.substr(at + 1, end - at - 1), ' ');
   const auto close = [&] { return end < line.size() ? closing_bracket(line, end) : std::string::npos; };
-  const bool marks_number = line[at] == '\\' && line[end] == '{' && is_digit(line[end + 1]) &&
-                            kFontCommands.find(name) != std::string_view::npos;
+  const bool marks_number =
+      line[at] == '\\' && line[end] == '{' && is_digit(line[end + 1]) && kFontCommands.contains(name);
   if (marks_number || name.ends_with("color ")) emphasis.push_back(line.substr(at, end - at));
   if (line[at + 1] == '\\') {
     plain += '\n';
     ++end;
     if (close() != std::string::npos) end = close() + 1;
-  } else if (kLayoutCommands.find(name) != std::string_view::npos) {
+  } else if (kLayoutCommands.contains(name)) {
     while (close() != std::string::npos) end = close() + 1;
-  } else if (kFontCommands.find(name) != std::string_view::npos || line[at] == '_') {
+  } else if (kFontCommands.contains(name) || line[at] == '_') {
     if (close() != std::string::npos) {
       // Each box is an entry, and two numbers must not become one.
-      const bool ends_entry =
-          name.find("box") != std::string::npos || (marks_number && is_digit(line[close() + 1]));
+      const bool ends_entry = name.contains("box") || (marks_number && is_digit(line[close() + 1]));
       if (marks_number && !plain.empty() && is_digit(plain.back())) plain += ' ';
       line.replace(close(), 1, ends_entry ? " " : "");
       ++end;

@@ -119,8 +119,8 @@ class ServerFinder {
     const std::vector<std::uint64_t> terms = row.terms();
     const bool is_explained = is_dropped || (why == kSums && !std::is_sorted(terms.begin(), terms.end()));
     // A ditto mark stands for entries.
-    const bool has_ditto = text.plain.find(kDitto) != std::string::npos &&
-                           !has_word(Tokens(text.plain).text(row.label.tokens));
+    const bool has_ditto =
+        text.plain.contains(kDitto) && !has_word(Tokens(text.plain).text(row.label.tokens));
     using Place = Discard::Place;
     sheet_.ignore(text.line, text.source, reason,
                   is_explained ? Place::Explained

@@ -17,7 +17,7 @@ namespace {
 constexpr char kBullet = 'o';
 constexpr std::size_t kMaxContext = 80;  // keeps a line with thousands of signs fast
 
-bool is_one_of(char c, std::string_view characters) { return characters.find(c) != std::string_view::npos; }
+bool is_one_of(char c, std::string_view characters) { return characters.contains(c); }
 
 // Equal for the signs that can enclose a word together. 0 if the character is not a decoration.
 char decoration_kind(char32_t code) {

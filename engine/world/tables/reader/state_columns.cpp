@@ -39,7 +39,7 @@ std::optional<std::size_t> term_part_of(const std::string& heading) {
     if (!term && meaning_of(parts[at]) == Meaning::Term) {
       term = at;
     } else if (meaning_of(parts[at]) != Meaning::Variable ||
-               (!term && lower_case(parts[at]).find("index") != std::string::npos)) {
+               (!term && lower_case(parts[at]).contains("index"))) {
       return std::nullopt;
     }
   }
@@ -355,8 +355,7 @@ class ColumnSorter {
 
   base::Status cut_at_spaces() {
     const auto aligned = std::count_if(body_.begin(), body_.end(), [&](std::size_t at) {
-      return sheet_.rows[at].plain.find("  ") != std::string::npos &&
-             !cells_by_position(sheet_.rows[at]).empty();
+      return sheet_.rows[at].plain.contains("  ") && !cells_by_position(sheet_.rows[at]).empty();
     });
     const bool is_aligned = 2 * aligned > std::ssize(body_);
     const bool has_wide_gaps = std::any_of(body_.begin(), body_.end(), [&](std::size_t at) {
@@ -433,7 +432,7 @@ class ColumnSorter {
       const std::string& cell = row.cells[column];
       const StateHeading& heading = headings_[std::min(column, headings_.size() - 1)];
       if (heading.is_log()) {
-        sorted.push_back(consists_of(cell, "0123456789; ") && cell.find(";;") == std::string::npos
+        sorted.push_back(consists_of(cell, "0123456789; ") && !cell.contains(";;")
                              ? joined(cut_at(cell, ';'), " ")
                              : cell);
         has_log = has_log || !cell.empty();

@@ -41,11 +41,10 @@ Meaning meaning_of(std::string_view words) {
   if (consists_of(words, "_-")) return Meaning::Gap;
   std::string key = lower_case(words.substr(0, words.find('(')));
   std::erase_if(key, [](char c) { return c == ' ' || c == '_' || c == ':'; });
-  if (key == "term" && lower_case(words).find("last") != std::string::npos)
-    key = "lastterm";  // "term (last entry)"
+  if (key == "term" && lower_case(words).contains("last")) key = "lastterm";  // "term (last entry)"
   key = ' ' + key + ' ';
   for (const auto& [meaning, known] : kVocabulary) {
-    if (known.find(key) != std::string_view::npos) return meaning;
+    if (known.contains(key)) return meaning;
   }
   return Meaning::None;
 }
@@ -55,7 +54,7 @@ bool means(std::string_view words, std::initializer_list<Meaning> any) {
 }
 
 bool is_among(std::string_view words, std::string_view word) {
-  return words.find(' ' + lower_case(word) + ' ') != std::string_view::npos;
+  return words.contains(' ' + lower_case(word) + ' ');
 }
 
 bool mentions(std::string_view text, std::string_view words) {
@@ -80,7 +79,7 @@ bool names_progress(std::string_view word) {
 bool tells_snapshot(const std::string& field) {
   std::string key = lower_case(field);
   std::erase_if(key, [](char c) { return c == ' ' || c == '_'; });
-  const auto has = [&](const char* part) { return key.find(part) != std::string::npos; };
+  const auto has = [&](const char* part) { return key.contains(part); };
   const std::size_t digit = key.find_first_of("123456789");
   return (has("snap") || has("lastinclude") || has("compacted")) && digit != std::string::npos &&
          !key.substr(0, digit).ends_with('-');
