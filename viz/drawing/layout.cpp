@@ -25,6 +25,7 @@ constexpr float kPlayback = 276;  // px of width, beside the timeline
 constexpr float kLowTimeline = 52;
 constexpr float kSuggestions = 44;
 constexpr float kNarrowSuggestions = kTouchTarget + 8;
+constexpr float kRoomyStage = 400;  // px of height, from which a caption has its full height
 constexpr float kDockTabRow = 30;
 constexpr float kSideTabRow = 40;
 constexpr float kLeastPanel = 60;  // px of height, under a card
@@ -198,11 +199,11 @@ Layout lying(Vec2 window, float card, const Sight& sight) {
     out.card = side;  // as high as possible until it has been read
     return out;
   }
+  if (!sight.suggestions || (sight.dock && sight.dock_tabs)) out.tabs = side.cut_top(kTouchTarget);
   if (sight.suggestions) {
     out.suggestions = side;
     return out;
   }
-  out.tabs = side.cut_top(kTouchTarget);
   out.dock = side;
   return out;
 }
@@ -280,10 +281,14 @@ Layout narrow(Vec2 window, bool dock_high, float card, Sight sight) {
   // In a low window, a card needs the room.
   if (sight.settings && (card <= 0 || rest.h >= kLowHeight + kNarrowSettingsBar))
     out.settings = rest.cut_top(kNarrowSettingsBar);
+  // If a low window has no room for both, the tabs stay, and the top bar's menu has the suggestions.
+  const bool has_tabs = sight.dock && sight.dock_tabs;
+  const float left_for_stage = rest.h - kTouchTarget - kLowTimeline - kTransport - kNarrowSuggestions;
   if (card > 0) {
     place_card(out, rest, card, sight);
     if (rest.h <= 0) return out;
-  } else if (sight.suggestions) {
+  } else if (sight.suggestions && (!has_tabs || left_for_stage >= kRoomyStage)) {
+    if (has_tabs) out.tabs = rest.cut_bottom(kTouchTarget);
     out.timeline = rest.cut_bottom(kLowTimeline);
     out.transport = rest.cut_bottom(kTransport);
     out.suggestions = rest.cut_bottom(kNarrowSuggestions);
@@ -462,7 +467,7 @@ float card_width(Vec2 window, const Sight& sight) {
 }
 
 float caption_height(const Rect& area) {
-  if (area.h < 400) return area.h < 240 ? 0 : 56;
+  if (area.h < kRoomyStage) return area.h < 240 ? 0 : 56;
   return area.w < 560 ? 84 : area.w >= 1300 && area.h >= 760 ? 96 : 76;
 }
 

@@ -291,17 +291,21 @@ TEST_SUITE("the first visit") {
     EXPECT(visitor.words_in("table.leader").find(leader + " only appends") != std::string::npos);
   }
 
-  TEST_CASE("on a phone, All controls takes no suggestion away") {
-    const auto suggestions = [](Screen::Controls controls) {
-      FreePlayer visitor({390, 664}, {}, controls);
-      std::set<std::string> names;
-      for (const auto& [name, place] : visitor.app().regions().sorted())
-        if (name.starts_with("try.") || name.starts_with("see.")) names.insert(name);
-      return names;
-    };
-    const std::set<std::string> few = suggestions(Screen::Controls::AsStored);
-    EXPECT(few.contains("try.crash"));
-    EXPECT(suggestions(Screen::Controls::All) == few);
+  TEST_CASE("a tall phone has the suggestions beside the tabs of all controls") {
+    for (const Vec2 size : {Vec2{390, 844}, Vec2{412, 780}, Vec2{844, 390}}) {
+      CAPTURE(size.y);
+      FreePlayer visitor(size, {}, Screen::Controls::All);
+      for (const char* name : {"try.crash", "try.split", "see", "tab.logs"}) EXPECT(visitor.has(name));
+    }
+  }
+
+  TEST_CASE("a low phone with all controls has the suggestions in its menu") {
+    FreePlayer visitor({390, 664}, {}, Screen::Controls::All);
+    EXPECT(visitor.has("tab.logs"));
+    for (const char* name : {"more", "more.try", "try.process"}) visitor.click(name);
+    visitor.expect_caption("crash");
+    for (const char* name : {"more", "more.try", "try.see.pre_vote"}) visitor.click(name);
+    EXPECT(visitor.app().workbench().selection().guide.is_answer());
   }
 
   TEST_CASE("on a phone, a notice leaves the buttons of the stage free") {

@@ -23,7 +23,8 @@ struct TopMenu {
   CommandSink& commands;
   Ui& ui;
   std::vector<Control> rows{};
-  std::vector<std::size_t> groups{};  // rows that have a line above them
+  std::vector<SuggestedFault> faults{};  // above the rows
+  std::vector<std::size_t> groups{};     // rows that have a line above them
 
   void add(std::string_view name, const char* label = nullptr) {
     if (!is_offered(control_named(name), chrome)) return;
@@ -52,6 +53,9 @@ struct TopMenu {
     if (ui.find_region("course") == nullptr) add("course");
     if (ui.find_region("controls") == nullptr)
       add("controls", selection.all_controls ? "Fewer controls" : nullptr);
+    if (ui.narrow() && chrome.can_hide_controls && chrome.can_edit && chrome.view == View::Watch &&
+        !chrome.card && ui.find_region("panel.suggestions") == nullptr)
+      rows.push_back({"try", "Try and see …", "", "", "", "", Opens{"try"}});
     if (chrome.file_menu.is_offered && ui.find_region("file") == nullptr)
       rows.push_back({"file", "File …", "", "", "", "", Opens{"file"}});
     if (ui.find_region("ask_raft") == nullptr) add("ask_raft");
@@ -109,6 +113,26 @@ struct TopMenu {
     for (const Mechanism& one : kMechanisms) add(one.control);
   }
 
+  void add_suggestions() {
+    for (const SuggestedFault& one : suggestions_for(frame).faults) faults.push_back(one);
+    if (!chrome.playing && frame.waiting.is_shown && frame.waiting.next)
+      for (const char* name : {"deliver_next", "deliver_all", "drop_all"}) add(name);
+    for (const Mechanism& one : kMechanisms) add(one.control, one.command);
+  }
+
+  void draw_faults(Rect& rest, float row) {
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+      const SuggestedFault& one = faults[i];
+      const bool is_possible = one.obstacle == nullptr;
+      if (!ui.button(rest.cut_top(row).inset(4, 1),
+                     {i == 0 ? "try.process" : "try.network", one.label, is_possible ? "" : one.obstacle,
+                      "", Icon::None, Button::Style::Row, is_possible}))
+        continue;
+      commands.act(one.command(frame));
+      ImGui::CloseCurrentPopup();
+    }
+  }
+
   void draw_replay_title(Rect area) {
     const Theme& theme = ui.theme();
     const char* label = "Title of the replay";
@@ -127,11 +151,12 @@ struct TopMenu {
     const bool asked = selection.open_popup == name;
     if (!asked && !ImGui::IsPopupOpen(name)) return;
     rows.clear();
+    faults.clear();
     groups.clear();
     (this->*add_rows)();
     const float row = ui.narrow() ? kTouchRow : 32;
     const float title = add_rows == &TopMenu::add_sharing && has_replay() ? kTitleLabel + row + 8 : 0;
-    const Vec2 size{270, title + row * static_cast<float>(rows.size()) + 10};
+    const Vec2 size{270, title + row * static_cast<float>(faults.size() + rows.size()) + 10};
     const Rect* from = ui.find_region(button != nullptr ? button : name);
     if (from == nullptr) from = ui.find_region("more");
     Vec2 at = from != nullptr ? Vec2{from->right() - size.x, from->bottom() + 6} : Vec2{};
@@ -142,6 +167,7 @@ struct TopMenu {
     ImGui::Dummy({1, size.y - 1});  // a low window scrolls
     Rect rest{corner.x, corner.y + 4, ImGui::GetWindowWidth(), size.y};
     if (title > 0) draw_replay_title(rest.cut_top(title).inset(8, 4));
+    draw_faults(rest, row);
     for (const std::size_t first : groups) {
       const float y = rest.y + row * static_cast<float>(first);
       line(ui.list(), {rest.x + 4, y}, {rest.right() - 4, y}, ink(ui.theme().line));
@@ -171,6 +197,7 @@ void draw_top_menus(const Frame& frame, const Chrome& chrome, Selection& selecti
   menu.draw("share", &TopMenu::add_sharing);
   menu.draw("exports", &TopMenu::add_exports, "share");
   menu.draw("see", &TopMenu::add_mechanisms);
+  menu.draw("try", &TopMenu::add_suggestions);
   menu.draw("views", &TopMenu::add_views);
 }
 
