@@ -74,6 +74,15 @@ EntryView view_of_entry(const raft::Entry& entry, const sim::Names& names) {
   return view;
 }
 
+void mark_if_initial(EntryView& entry, const sim::WorldConfig& cluster) {
+  if (cluster.logs.empty()) return;
+  const std::uint64_t at = entry.index.value() - cluster.first_index().value();
+  if (std::any_of(cluster.logs.begin(), cluster.logs.end(), [&](const std::vector<raft::Term>& log) {
+        return at < log.size() && log[static_cast<std::size_t>(at)] == entry.term;
+      }))
+    entry.kind = EntryView::Kind::Initial;
+}
+
 Words without_padding(std::string_view text) { return unpadded<Words>(text); }
 std::string kept_without_padding(std::string_view text) { return unpadded<std::string>(text); }
 

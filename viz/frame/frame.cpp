@@ -86,18 +86,11 @@ bool has_committed(const sim::World& world, const std::vector<MemberView>& membe
 }
 
 void mark_entries(const sim::World& world, std::vector<MemberView>& members) {
-  const sim::WorldConfig& cluster = world.config();
-  const auto is_initial = [&](const EntryView& entry) {
-    const std::uint64_t at = entry.index.value() - cluster.first_index().value();
-    return std::any_of(cluster.logs.begin(), cluster.logs.end(), [&](const std::vector<raft::Term>& log) {
-      return at < log.size() && log[static_cast<std::size_t>(at)] == entry.term;
-    });
-  };
   for (MemberView& member : members) {
     for (std::vector<EntryView>* entries : {&member.entries, &member.past.ghosts, &member.harm.lost}) {
       for (EntryView& entry : *entries) {
         if (!entry.committed) entry.stays = has_committed(world, members, entry);
-        if (!cluster.logs.empty() && is_initial(entry)) entry.kind = EntryView::Kind::Initial;
+        mark_if_initial(entry, world.config());
       }
     }
   }

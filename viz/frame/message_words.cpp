@@ -123,8 +123,11 @@ Words waiting_label_of(const Frame& frame, const MessageView& view) {
   const EntryView* confirmed =
       label.starts_with("has entry") && !is_old ? entry_at(*sender, m.index) : nullptr;
   if (confirmed != nullptr) label = "has " + name_of_entry(*confirmed);
-  if (m.type == raft::MessageType::MsgApp && m.entries.size() == 1)
-    label = name_of_entry(view_of_entry(m.entries.front(), frame.names));
+  if (m.type == raft::MessageType::MsgApp && m.entries.size() == 1) {
+    EntryView entry = view_of_entry(m.entries.front(), frame.names);
+    if (frame.cluster != nullptr) mark_if_initial(entry, *frame.cluster);
+    label = name_of_entry(entry);
+  }
   const bool is_stale = !m.term.is_zero() && m.term < receiver->status.hard_state.term;
   if ((is_old || is_stale) && frame.shows_terms) label += " (term " + digits(m.term.value()) + ")";
   return view.is_held ? label + ", held" : view.is_delayed ? label + ", delayed" : label;

@@ -88,7 +88,8 @@ void write_high_cell(Ui& ui, const EntryView& entry, const Rect& cell, float siz
   Vec2 at = cell.center() - Vec2{0, pitch * (count - 1) / 2};
   for (const Words& line : lines) {
     if (line.empty()) continue;
-    const Pen& own = count == 1 || &line == lines.data() ? pen : small;
+    const Pen& own =
+        &line == lines.data() || (count == 1 && text_width(pen, line) <= room - sign - 4) ? pen : small;
     const float beside = &line == &lines.at(signs_term ? 1 : 0) ? sign : 0;
     draw_text(ui.list(), own, at - Vec2{beside / 2, 0}, line, Align::Center);
     if (beside > 0) draw_retry_sign(ui, at + Vec2{text_width(own, line) / 2, 0}, size, color);
@@ -166,7 +167,9 @@ void draw_snapshot_block(Ui& ui, const MemberView& member, raft::Index index, co
                          (member.saved_index == index || (member.saved_index > index && !name.empty()));
   const Words state = has_state ? newest_values(member.saved_store, bold, room) : Words();
   if (state.empty()) {
-    const Words alone = name.empty() ? longest({"snapshot"}) : name;
+    const Words alone = !name.empty()                ? name
+                        : member.saved_index > index ? longest({"compacted", "dropped"})
+                                                     : longest({"snapshot"});
     return draw_text(ui.list(), small, at, alone.empty() ? Words("…") : alone, Align::Center);
   }
   if (!is_high(block, size) || name.empty()) {

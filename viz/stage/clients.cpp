@@ -19,7 +19,8 @@ constexpr float kDotRadius = 5;  // px
 constexpr float kCostOfCoveringRequest = 15;
 
 // The request shown in the clients' box: that of the decision, the newest open one, or the one that ended last. A stale
-// read stays for as long as the caption tells of it, or until another request is sent.
+// read stays for as long as the caption tells of it, or until another request is sent. In an answer, a
+// request that has just ended is what the step is about.
 const RequestView* shown_request(const Stage& stage) {
   const Frame& frame = stage.frame;
   const DecisionMark* decision = stage.decision;
@@ -35,7 +36,10 @@ const RequestView* shown_request(const Stage& stage) {
   const bool stays =
       ended != nullptr && ended->stale && open != nullptr &&
       (open->sent_us < ended->done_us || (frame.focus != nullptr && frame.focus->request == ended->id));
-  return open == nullptr || stays ? ended : open;
+  const bool ends_step = stage.selection.guide.is_answer() && ended != nullptr &&
+                         ended->done_us == frame.time_us &&
+                         (open == nullptr || open->sent_us < frame.time_us);
+  return open == nullptr || stays || ends_step ? ended : open;
 }
 
 bool waits_for(const RequestView& request, raft::NodeId member) {

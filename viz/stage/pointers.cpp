@@ -111,7 +111,9 @@ void add_own_pointers(Stage& stage, std::size_t i) {
   if (stage.frame.cluster != nullptr && (is_asked(StageDetail::LastApplied) || waits_to_apply ||
                                          turns_on(stage, member, {raft::Rule::Apply})))
     add_pointer(stage, i, {"applied.", "lastApplied", "applied", now.applied, before.applied}, theme.text);
-  if (read != nullptr && read->mode != member::ReadMode::Serializable &&
+  const bool skips_read_index =
+      frame.cluster != nullptr && frame.cluster->bugs.contains(raft::Bug::ReadWithoutQuorum);
+  if (read != nullptr && read->mode != member::ReadMode::Serializable && !skips_read_index &&
       (stage.decision == nullptr || is_in_step || is_selected)) {
     const raft::Index index = member.read_round ? member.read_round->read_index : read->index;
     add_pointer(stage, i, {"read_index.", "readIndex", "read", index, index}, theme.text);

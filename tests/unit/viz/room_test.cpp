@@ -60,6 +60,41 @@ std::string link_to_step(const char* id, int step) {
 }  // namespace
 
 TEST_SUITE("the stage in a room") {
+  TEST_CASE("the picture of a step does not contradict its sentence") {
+    struct Step {
+      std::string link;
+      const char* shown;
+      const char* absent;
+    };
+    const std::vector<Step> steps{{link_to_step("check-quorum", 4), "x=2 is saved", "Client waits"},
+                                  {link_to_step("next-and-match", 2), "confirm entry 4", "x=1.4"},
+                                  {link_to_step("compaction", 3), "through index 40", "\nsnapshot\n"},
+                                  {link_to_step("leader-read", 3) + "&without", "stale read", "readIndex"}};
+    for (const Step& step : steps) {
+      for (const char* mode : {"", "&present"}) {
+        Asker asker(step.link + mode, {1280, 720});
+        asker.watch_step();
+        const std::string words = asker.words_in("stage");
+        INFO(step.link, mode, ": ", words);
+        EXPECT(words.contains(step.shown));
+        EXPECT_FALSE(words.contains(step.absent));
+      }
+    }
+  }
+
+  TEST_CASE("the term of an entry without a command stays inside its cell") {
+    Asker asker(link_to_step("next-and-match", 2) + "&present", {1280, 720});
+    fit_to_window(asker, {1280, 720});
+    const Rect cell = asker.region("log.2.1");
+    int texts = 0;
+    for (const NotedText& text : asker.written()) {
+      if (text.lines.empty() || !cell.contains(text.lines.front().center())) continue;
+      ++texts;
+      EXPECT(text.lines.front().w <= cell.w - 4);
+    }
+    EXPECT(texts == 1);
+  }
+
   TEST_CASE("presentation mode makes nothing smaller in free play") {
     Screen screen({1280, 720}, {}, Screen::Controls::AsStored);
     REQUIRE(screen.app().open_link("?scenario=new_cluster&t=2s&paused").ok());

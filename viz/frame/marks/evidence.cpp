@@ -139,8 +139,10 @@ std::string title_of_tally(const ReplayedStep& step, const raft::Decision& count
   std::string title = counting_rule(count)->title;
   if (count.rule == raft::Rule::Commit) {
     const auto entry = entry_in(step.after, mark.server, index_in(count, 0));
-    title += entry ? kept(name_of_entry(view_of_entry(*entry, step.after.config().names)))
-                   : base::text("entry ", index_in(count, 0));
+    if (!entry) return base::text(title, "entry ", index_in(count, 0));
+    EntryView view = view_of_entry(*entry, step.after.config().names);
+    mark_if_initial(view, step.after.config());
+    title += kept(name_of_entry(view));
   }
   if (count.rule == raft::Rule::CheckQuorum) {
     const sim::World& now = step.timeline.world();

@@ -145,7 +145,11 @@ struct TopBar {
   void draw_task_name() {
     const Theme& theme = ui.theme();
     const Card& card = *chrome.card;
-    Words name(chrome.set ? text::kAssignment : chrome.shows_exercise() ? "Exercise" : "");
+    const bool is_lecture = chrome.set && selection.presenting && !chrome.has_points(*chrome.set);
+    Words name(is_lecture                ? "Lecture"
+               : chrome.set              ? text::kAssignment
+               : chrome.shows_exercise() ? "Exercise"
+                                         : "");
     if (name.empty() || !ui.narrow())
       name += Words(name.empty() ? "" : "  ›  ") + (chrome.shows_exercise() ? card.title
                                                     : chrome.shows_game()   ? frame.scenario_title

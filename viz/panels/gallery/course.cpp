@@ -58,16 +58,18 @@ struct CourseContents {
     return item.name;
   }
 
-  void draw_item(Column& column, const CourseItem& item, bool on_path) {
+  // `round`: its number among the story's ten, or 0.
+  void draw_item(Column& column, const CourseItem& item, bool on_path, std::size_t round) {
     const bool is_done = chrome.is_done(item.key());
-    const char* kind = item.kind == CourseItem::Kind::Lesson     ? "lesson"
-                       : item.kind == CourseItem::Kind::Exercise ? "exercise"
-                                                                 : "";
+    const Words kind = round > 0 ? "round " + digits(round)
+                                 : Words(item.kind == CourseItem::Kind::Lesson     ? "lesson"
+                                         : item.kind == CourseItem::Kind::Exercise ? "exercise"
+                                                                                   : "");
     const Column::Entry entry =
         column.entry("course." + item.key(),
                      ui.regular(type::kBody + 1, item.name == chrome.scenario ? theme.accent : theme.text),
-                     title_of(item), 26, *kind != 0 ? 60.0F : 0.0F);
-    ui.call(Words(title_of(item)) + (*kind != 0 ? ", " : "") + kind + (is_done ? ", done" : ""));
+                     title_of(item), 26, kind.empty() ? 0.0F : 60.0F);
+    ui.call(Words(title_of(item)) + (kind.empty() ? "" : ", ") + kind + (is_done ? ", done" : ""));
     const Vec2 sign{entry.area.x + 8, entry.area.center().y};
     is_done ? draw_tick(ui.list(), sign, ink(theme.good))
             : ui.list()->AddCircle(im(sign), 4, ink(theme.muted));
@@ -80,7 +82,11 @@ struct CourseContents {
     column.gap(6);
     column.paragraph(ui.regular(type::kBody, theme.muted),
                      lab::plain_text(chapter_of(section).introduction), "course.introduction");
-    for (const CourseItem& item : items_in(section)) draw_item(column, item, section == 0);
+    const std::size_t rounds = section == 0 ? counted_in(section).size() : 0;
+    for (std::size_t number = 1; const CourseItem& item : items_in(section)) {
+      draw_item(column, item, section == 0, number <= rounds ? number : 0);
+      ++number;
+    }
     column.gap(10);
   }
 
