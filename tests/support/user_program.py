@@ -19,7 +19,10 @@ def compile_as_user(compiler, source, build, folder):
     includes = [f"-I{CORE}", *(f"-I{one}" for one in folders if one != "/usr/include")]
     libraries = [build / f"engine/core/{name}/libraftarium_{name}.a" for name in "member storage kv raft base".split()]
     program = folder / source.stem
-    done = subprocess.run([found, "-std=c++23", *includes, source, *libraries, "-pthread", "-o", program],
-                          capture_output=True, text=True, timeout=600)
-    assert done.returncode == 0, done.stderr[-4000:]
+    # Older clangs know C++23 only by its draft's name, and use an older libstdc++ than the libraries need.
+    linker = re.search(r"^CMAKE_CXX_COMPILER:\w+=(.+)", (build / "CMakeCache.txt").read_text(), re.M)[1]
+    for words in ([found, "-std=c++2b", *includes, "-c", source, "-o", f"{program}.o"],
+                  [linker, f"{program}.o", *libraries, "-o", program]):
+        done = subprocess.run([*words, "-pthread"], capture_output=True, text=True, timeout=600)
+        assert done.returncode == 0, done.stderr[-4000:]
     return program

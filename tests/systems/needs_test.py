@@ -78,7 +78,8 @@ def needs_of(tree, *options):
     rules = (tree / "build.ninja").read_text()
     commands = "\n".join(re.findall(r"^  (?:COMMAND|POST_BUILD|LINK_LIBRARIES|INCLUDES) = (.*)", rules, re.M))
     for path in re.findall(r"(?<![\w/.])(?:-I)?(/(?:usr|opt|bin|lib)/[\w/.+-]+)", commands):
-        needs.setdefault(path, "build.ninja")
+        if os.path.basename(path) not in ("cmake", "ccmake", "cpack", "ctest"):  # they need not come from apt
+            needs.setdefault(path, "build.ninja")
     needs.update(dict.fromkeys(re.findall(r"&& (?!cd )([\w+-]+) ", commands), "build.ninja"))
     compiler = re.search(r'CXX_COMPILER "(.*)"', next(tree.glob("CMakeFiles/*/CMakeCXXCompiler.cmake")).read_text())[1]
     for name in set(re.findall(r" -l([\w+-]+)", commands)) - {"dl", "pthread"}:  # those two are parts of libc

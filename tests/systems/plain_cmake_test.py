@@ -53,7 +53,7 @@ def test_warnings_are_errors_on_request(sources, deps):
     run(sources, *configure)
     assert not any("-Werror" in words for words in compilations(sources / "preset").values())
     compiler = next(sources.glob("preset/CMakeFiles/*/CMakeCXXCompiler.cmake")).read_text()
-    if 'CMAKE_CXX_COMPILER_VERSION "12.' not in compiler:
+    if 'CMAKE_CXX_COMPILER_VERSION "16.' not in compiler:
         pytest.skip("only the warnings of tested compilers are errors")
     assert all("-Werror" in words for unit, words in strict.items() if unit.startswith("/engine/core/")), strict
 

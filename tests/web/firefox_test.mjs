@@ -1,4 +1,5 @@
 // The page in Firefox, if it is installed. Firefox needs a screen for WebGL, so it gets a virtual one (Xvfb).
+// package.json stays at Playwright 1.64, because later ones send a command that Firefox ESR 153 does not know.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -64,7 +64,7 @@ html = replaced(html, /<link rel="stylesheet"[^>]*>/, `<style>\n${read('style.cs
 html = replaced(html, /<link rel="icon"[^>]*>/, `<link rel="icon" href="data:image/svg+xml;base64,${icon}">`);
 html = replaced(html, /<link rel="manifest"[^>]*>\n/, '');
 html = html.replace(/<link rel="(modulepreload|help|index|apple-touch-icon)"[^>]*>\n/g, '');
-html = replaced(html, / *<p><a href="answers\/.*\n/, '');
+html = replaced(html, / *<p class="chapters"><a href="answers\/.*\n/, '');
 html = replaced(html, /<a href="licences.txt">.*<\/a>/, `<details><summary>Licences</summary><pre>${
   escaped(readFileSync(join(options.page, 'licences.txt'), 'utf8'))}</pre></details>`);
 html = replaced(html, /<script type="module" src=[^>]*><\/script>/,
