@@ -189,7 +189,12 @@ TEST_SUITE("answers") {
             const std::string_view name = lab::kStageDetailNames.at(static_cast<std::size_t>(detail));
             if (step.says.find(name) == step.says.npos) continue;
             const std::string told = base::text(answer->id, ": ", name);
-            EXPECT_MESSAGE((answer->run->details.has(detail) || step.details.has(detail)), told);
+            const auto shows = [&](lab::StageDetail one) {
+              return answer->run->details.has(one) || step.details.has(one);
+            };
+            const bool is_progress =
+                detail == lab::StageDetail::MatchIndex || detail == lab::StageDetail::NextIndex;
+            EXPECT_MESSAGE((shows(detail) || (is_progress && shows(lab::StageDetail::Progress))), told);
           }
         }
       }

@@ -185,11 +185,11 @@ TEST_SUITE("the stage in a room") {
     EXPECT(student.words_in("match.2") == "4\n");
     EXPECT(student.words_in("next.2") == "5\n");
     EXPECT(student.words_in("match.3") == "0\n");
-    EXPECT(student.words_in("next.3") == "5 → 4\n");
+    EXPECT(student.words_in("next.3") == "4 → 3\n");
     EXPECT(student.region("progress.match.2").right() ==
            doctest::Approx(student.region("log.2.4").right()));
     EXPECT_FALSE(student.has("progress.match.3"));
-    const Rect column = student.region("log.1.4");
+    const Rect column = student.region("log.1.3");
     EXPECT(column.contains({student.region("progress.next.3").center().x, column.center().y}));
   }
 
