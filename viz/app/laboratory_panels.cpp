@@ -95,7 +95,8 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
     sight.dock = sight.timeline = sight.settings = false;
     return;
   }
-  sight.suggestions = bench_.chrome().can_hide_controls && bench_.chrome().can_edit && !sight.dock_open;
+  sight.suggestions = bench_.chrome().can_hide_controls && bench_.chrome().can_edit && !sight.dock_open &&
+                      (guide.has_few_controls || !ui.narrow() || !selection.presenting);
   if (guide.has_few_controls) hide_unwanted_panels(sight, bench_.chrome(), selection);
   if (guide.is_taken_over && !sight.compares && !(ui.narrow() && sight.dock_open)) sight.suggestions = true;
   bench_.selection().guide.suggests_write = sight.suggestions && !bench_.chrome().card &&

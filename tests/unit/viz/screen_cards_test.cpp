@@ -143,7 +143,8 @@ TEST_SUITE("cards") {
       REQUIRE(screen.app().open("first_election").ok());
       screen.play_until(900'000);
       if (!screen.has("ask")) screen.click("more");
-      screen.click(size.x < kNarrowBelow ? "more.ask" : "ask");
+      if (size.x < kNarrowBelow) screen.click("more.try");
+      screen.click(size.x < kNarrowBelow ? "try.ask" : "ask");
       EXPECT(screen.has("card.choice.0"));
     }
   }

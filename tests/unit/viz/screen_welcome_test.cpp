@@ -76,7 +76,8 @@ TEST_SUITE("the first visit") {
     for (const auto& [way, name, opened] : {std::tuple("card.leave", "Play freely", "new_cluster"),
                                             {"welcome.break", "Can you break Raft?", "invent-attack"},
                                             {"welcome.invent", "Invent Raft", "invent-copies"}}) {
-      CAPTURE(opened);
+      const std::string traced = opened;
+      CAPTURE(traced);
       Asker visitor("?scenario=split_brain&paused");
       visitor.ask(name);
       visitor.key(ImGuiKey_Enter);

@@ -53,9 +53,10 @@ struct TopMenu {
     if (ui.find_region("course") == nullptr) add("course");
     if (ui.find_region("controls") == nullptr)
       add("controls", selection.all_controls ? "Fewer controls" : nullptr);
-    if (ui.narrow() && chrome.can_hide_controls && chrome.can_edit && chrome.view == View::Watch &&
-        !chrome.card && ui.find_region("panel.suggestions") == nullptr)
-      rows.push_back({"try", "Try and see …", "", "", "", "", Opens{"try"}});
+    const bool has_suggestions = ui.narrow() && chrome.can_hide_controls && chrome.can_edit &&
+                                 chrome.view == View::Watch && !chrome.card &&
+                                 ui.find_region("panel.suggestions") == nullptr;
+    if (has_suggestions) rows.push_back({"try", "Try and see …", "", "", "", "", Opens{"try"}});
     if (chrome.file_menu.is_offered && ui.find_region("file") == nullptr)
       rows.push_back({"file", "File …", "", "", "", "", Opens{"file"}});
     if (ui.find_region("ask_raft") == nullptr) add("ask_raft");
@@ -63,7 +64,8 @@ struct TopMenu {
     if (ui.find_region("share") == nullptr && (chrome.can_share || chrome.can_export)) add("sharing");
     if (ui.find_region("branches") == nullptr) add("branches");
     if (!chrome.file_menu.is_offered) add("open");
-    for (const char* name : {"ask", "search", "edit.list"}) add(name);
+    if (!has_suggestions) add("ask");
+    for (const char* name : {"search", "edit.list"}) add(name);
     if (!ui.narrow()) add("edit.moment");
     const bool lacks_tabs = selection.guide.is_lesson() || chrome.shows_exercise();
     if (lacks_tabs && selection.rulebook.offered && ui.find_region("lesson_rules") == nullptr)
@@ -118,6 +120,7 @@ struct TopMenu {
     if (!chrome.playing && frame.waiting.is_shown && frame.waiting.next)
       for (const char* name : {"deliver_next", "deliver_all", "drop_all"}) add(name);
     for (const Mechanism& one : kMechanisms) add(one.control, one.command);
+    add("ask");
   }
 
   void draw_faults(Rect& rest, float row) {

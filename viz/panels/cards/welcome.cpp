@@ -54,7 +54,7 @@ void draw_way_in(const WayIn& way, bool is_first, CommandSink& commands, Ui& ui,
       ui.regular(is_large ? type::kBody : type::kSmall, is_first ? theme.on_accent : theme.muted);
   if (is_large) draw_text(ui.list(), title, rest.cut_right(20).center(), "→", Align::Center);
   const bool has_line = box.h >= 52 && !way.line.empty();
-  const float apart = !has_line ? 0 : is_large ? 13 : 10;
+  const float apart = !has_line ? 0.0F : is_large ? 13.0F : 10.0F;
   draw_text(ui.list(), title, {rest.x, box.center().y - apart}, way.title);
   const Words line = has_line ? fitted(small, way.line, rest.w) : Words();
   draw_text(ui.list(), small, {rest.x, box.center().y + apart + 1}, line);
