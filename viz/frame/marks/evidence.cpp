@@ -9,6 +9,7 @@
 #include "viz/frame/conflicts.h"
 #include "viz/frame/entry_words.h"
 #include "viz/frame/marks/step.h"
+#include "viz/frame/message_words.h"
 
 namespace raftarium::viz {
 namespace {
