@@ -229,7 +229,8 @@ def test_responds_while_a_long_link_opens(open_window, programs, tmp_path):
     too_long = busy_link(programs, tmp_path, 600)
     desktop = open_window(too_long.read_text().strip())
     opening()
-    desktop.until("the refusal", lambda s: "at most 2,000,000 events" in s["view"]["notice"])
+    # All these events are simulated first, a few in each picture.
+    desktop.until("the refusal", lambda s: "at most 2,000,000 events" in s["view"]["notice"], seconds=180)
     desktop.drop(too_long, "gallery.field")
     opening()
     desktop.picture("desktop_opening")

@@ -119,9 +119,9 @@ class Desktop:
         except FileNotFoundError:
             return None
 
-    def until(self, what, condition):
+    def until(self, what, condition, seconds=PATIENCE_S):
         """Waits until `condition(state)` is true and returns that state."""
-        end = time.monotonic() + PATIENCE_S
+        end = time.monotonic() + seconds
         state = None
         while time.monotonic() < end:
             state = self.state()
@@ -131,7 +131,7 @@ class Desktop:
                     return state
             time.sleep(0.02)
         told = "nothing was shown" if state is None else f"the view was {state['view']}"
-        raise Failed(f"waited {PATIENCE_S} s in vain: {what}; {told}")
+        raise Failed(f"waited {seconds} s in vain: {what}; {told}")
 
     def xdotool(self, *arguments):
         subprocess.run(["xdotool", *map(str, arguments)], env=self.environment, check=True,
