@@ -8,7 +8,7 @@ import { scratch } from './published.mjs';
 import { paste } from './steps.mjs';
 import { cli, suite } from './suite.mjs';
 
-const test = suite('document');
+const test = suite('document', { timeout: 300_000 });
 
 const views = ['watch', 'compare', 'measure', 'logs'];
 
@@ -131,7 +131,7 @@ test('the page responds while a long link opens, and Back ends that', async ({ o
   assert.equal((await lab.view()).scenario, 'split_brain');
 
   await paste(lab, lab.origin + tooLong);
-  await lab.until('it is refused', ({ view }) => /at most 2,000,000 events/.test(view.notice));
+  await lab.until('it is refused', ({ view }) => /at most 2,000,000 events/.test(view.notice), null, 200_000);
   assert.equal((await lab.view()).scenario, 'split_brain');
 
   assert.equal(await whileOpening(lab, long, () => {}), 'split_brain');

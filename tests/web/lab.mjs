@@ -38,11 +38,11 @@ export class Lab {
   }
 
   // Waits until `holds({frame, view, regions, wanted})`, which runs in the page, is true, and returns its result.
-  async until(what, holds, wanted) {
+  async until(what, holds, wanted, ms = patienceMs) {
     const facts = '{ ...raftarium.frame(), regions: raftarium.regions(), wanted }';
     const test = `((wanted) => (${holds})(${facts}))(${JSON.stringify(wanted ?? null)})`;
     try {
-      return await this.#poll(test);
+      return await this.#poll(test, ms);
     } catch (error) {
       const { time_us: time, event, members } = await this.frame();
       const state = members.map((m) => `S${m.id} ${m.process} ${m.role} term ${m.term}`).join(', ');
@@ -53,8 +53,8 @@ export class Lab {
   }
 
   // Polls from outside, because the page's Content-Security-Policy forbids waitForFunction() to evaluate code in it.
-  async #poll(expression) {
-    for (const end = Date.now() + patienceMs; ;) {
+  async #poll(expression, ms = patienceMs) {
+    for (const end = Date.now() + ms; ;) {
       const value = await this.page.evaluate(expression);
       if (value) return value;
       if (Date.now() > end) throw new Error(`${expression} stayed ${value}`);
