@@ -58,22 +58,9 @@ base::Result<SnapshotWriter> SnapshotWriter::begin(Disk& disk, const raft::Snaps
   return writer;
 }
 
-SnapshotWriter::SnapshotWriter(SnapshotWriter&& other) noexcept
-    : disk_(other.disk_),
-      snapshot_(std::move(other.snapshot_)),
-      identity_(other.identity_),
-      file_(std::exchange(other.file_, std::nullopt)),
-      temporary_(std::move(other.temporary_)),
-      data_at_(other.data_at_),
-      end_(other.end_),
-      synced_(other.synced_),
-      crc_(other.crc_),
-      written_(std::move(other.written_)) {}
-
 SnapshotWriter::~SnapshotWriter() {
-  if (!file_) return;
-  disk_->close(*file_);
-  static_cast<void>(disk_->remove(temporary_));  // if this fails, opening the member removes it
+  // If this fails, opening the member removes it.
+  if (file_.close()) static_cast<void>(disk_->remove(temporary_));
 }
 
 base::Status SnapshotWriter::append(std::string_view bytes) {
@@ -97,7 +84,7 @@ base::Status SnapshotWriter::finish() {
   if (status) status = disk_->sync(*file_);
   if (status) status = disk_->rename(temporary_, snapshot_name(mark_of(snapshot_)));
   if (!status) return status;
-  disk_->close(*std::exchange(file_, std::nullopt));
+  file_.close();
   return disk_->sync_directory();
 }
 
@@ -130,20 +117,6 @@ base::Result<SnapshotFile> SnapshotFile::open(Disk& disk, const Mark& mark,
   found.crc_ = base::crc32c(bytes_of(configuration));
   found.expected_crc_ = head->body_crc;
   return found;
-}
-
-SnapshotFile::SnapshotFile(SnapshotFile&& other) noexcept
-    : disk_(other.disk_),
-      file_(std::exchange(other.file_, std::nullopt)),
-      snapshot_(std::move(other.snapshot_)),
-      at_(other.at_),
-      end_(other.end_),
-      crc_(other.crc_),
-      expected_crc_(other.expected_crc_),
-      part_(std::move(other.part_)) {}
-
-SnapshotFile::~SnapshotFile() {
-  if (file_) disk_->close(*file_);
 }
 
 base::Result<std::string_view> SnapshotFile::next() {

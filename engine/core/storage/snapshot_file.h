@@ -19,13 +19,36 @@
 
 namespace raftarium::storage {
 
+// Closes its file when it is destroyed. REQUIRES: the disk outlives it.
+class OwnedFile {
+ public:
+  OwnedFile(Disk& disk, File file) : disk_(&disk), file_(file) {}
+  OwnedFile(OwnedFile&& other) noexcept
+      : disk_(other.disk_), file_(std::exchange(other.file_, std::nullopt)) {}
+  OwnedFile(const OwnedFile&) = delete;
+  OwnedFile& operator=(const OwnedFile&) = delete;
+  OwnedFile& operator=(OwnedFile&&) = delete;
+  ~OwnedFile() { close(); }
+
+  // Returns false if it was closed or moved before.
+  bool close() {
+    if (file_) disk_->close(*file_);
+    return std::exchange(file_, std::nullopt).has_value();
+  }
+  File operator*() const { return *file_; }  // REQUIRES: it is open.
+
+ private:
+  Disk* disk_;
+  std::optional<File> file_;
+};
+
 class SnapshotWriter : public base::PartSink {
  public:
   // `snapshot`: everything except the data. Several writers may write the same snapshot at once, because each uses
   // its own temporary file.
   static base::Result<SnapshotWriter> begin(Disk& disk, const raft::Snapshot& snapshot,
                                             const Identity& identity);
-  SnapshotWriter(SnapshotWriter&& other) noexcept;
+  SnapshotWriter(SnapshotWriter&&) noexcept = default;
   SnapshotWriter(const SnapshotWriter&) = delete;
   SnapshotWriter& operator=(const SnapshotWriter&) = delete;
   SnapshotWriter& operator=(SnapshotWriter&&) = delete;
@@ -44,14 +67,14 @@ class SnapshotWriter : public base::PartSink {
       : disk_(&disk),
         snapshot_(snapshot),
         identity_(identity),
-        file_(file),
+        file_(disk, file),
         temporary_(std::move(temporary)) {}
   base::Status append(std::string_view bytes);
 
   Disk* disk_;
   raft::Snapshot snapshot_;
   Identity identity_;
-  std::optional<File> file_;
+  OwnedFile file_;
   std::string temporary_;  // name until finish()
   std::uint64_t data_at_ = 0;
   std::uint64_t end_ = 0;
@@ -77,11 +100,6 @@ class SnapshotFile : public base::PartSource {
   // `identity`: the member that it must belong to; nullopt accepts any.
   static base::Result<SnapshotFile> open(Disk& disk, const Mark& mark,
                                          const std::optional<Identity>& identity);
-  SnapshotFile(SnapshotFile&& other) noexcept;
-  SnapshotFile(const SnapshotFile&) = delete;
-  SnapshotFile& operator=(const SnapshotFile&) = delete;
-  SnapshotFile& operator=(SnapshotFile&&) = delete;
-  ~SnapshotFile() override;
 
   // Everything except the data, which has stored_bytes bytes.
   const raft::Snapshot& snapshot() const { return snapshot_; }
@@ -92,10 +110,10 @@ class SnapshotFile : public base::PartSource {
   base::Status verify();
 
  private:
-  SnapshotFile(Disk& disk, File file) : disk_(&disk), file_(file) {}
+  SnapshotFile(Disk& disk, File file) : disk_(&disk), file_(disk, file) {}
 
   Disk* disk_;
-  std::optional<File> file_;
+  OwnedFile file_;
   raft::Snapshot snapshot_;
   std::uint64_t at_ = 0;
   std::uint64_t end_ = 0;
