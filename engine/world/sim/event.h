@@ -69,6 +69,7 @@ struct Event {
   std::uint64_t part = 0;
   std::uint64_t parts = 0;
   LossReason loss = LossReason::None;
+  std::uint32_t violation = 0;  // Violated: its index in World::violations(); not in the digest
   std::uint64_t request = 0;
   RequestState request_state = RequestState::Waiting;
   raft::Refusal refusal = raft::Refusal::None;

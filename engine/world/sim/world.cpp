@@ -302,6 +302,7 @@ void World::tell_violations() {
     event.text = base::text(wording_.is_frozen() ? frozen::describe(property) : describe(property), ": ",
                             violation.why);
     event.detail = digest_of_violation(violation);
+    event.violation = static_cast<std::uint32_t>(violations_told_);
   }
 }
 

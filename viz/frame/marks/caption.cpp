@@ -53,7 +53,7 @@ Caption caption_for(const Frame& frame, const DecisionMark* decision, bool runs)
   if (frame.story.empty()) return caption_of(Focus(), frame);
   const lab::StoryLine& line = frame.story.back();
   return {Words(line.what), Words(first_sentences(line.why)),
-          line.is_violation ? Caption::Tone::Harm : Caption::Tone::Normal,
+          line.violation != nullptr ? Caption::Tone::Harm : Caption::Tone::Normal,
           time_ago(frame, line.varies ? line.time_us : std::max(line.time_us, line.last_us)), line.rule};
 }
 

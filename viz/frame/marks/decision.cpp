@@ -59,7 +59,7 @@ void add_story_line(const ReplayedStep& step, DecisionMark& mark) {
   Focus::Kind gravest = Focus::Kind::None;
   for (; line != story.end() && line->event == mark.event && line->time_us == mark.time_us; ++line) {
     const bool is_its = line->node == mark.server || (line->request != 0 && line->request == mark.request);
-    if (line->topic == lab::Topic::Detail || line->is_violation || !is_its) continue;
+    if (line->topic == lab::Topic::Detail || line->violation != nullptr || !is_its) continue;
     const Focus::Kind kind = event_of(*line, step.after).kind;
     if (!mark.told.what.empty() && kind <= gravest) continue;
     gravest = kind;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "base/text.h"
 #include "viz/drawing/sentences.h"
 #include "viz/frame/entry_words.h"
 #include "viz/frame/marks/step.h"
@@ -130,11 +131,10 @@ Focus event_of(const lab::StoryLine& line, const sim::World& world) {
   if (event.kind == Focus::Kind::Load) return event;
   event.what = kept_without_padding(line.what);
   event.why = kept_without_padding(first_sentences(line.why));
-  // "Violated: PROPERTY: REASON" is too long for a headline.
-  const std::size_t colon = event.what.find(": ", std::string_view("Violated: ").size());
-  if (line.is_violation && colon != std::string::npos) {
-    event.why = first_sentence(std::string_view(event.what).substr(colon + 2));
-    event.what.resize(colon);
+  // The line has the reason too, which is too long for a headline.
+  if (line.violation != nullptr) {
+    event.what = base::text("Violated: ", sim::describe(line.violation->property));
+    event.why = first_sentence(kept_without_padding(line.violation->why + '.'));
   }
   return event;
 }

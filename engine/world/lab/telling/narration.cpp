@@ -368,11 +368,7 @@ namespace {
 // For a violation, the rule is the property that does not hold.
 const char* rule_of_line(const sim::World& world, const sim::Event& event) {
   if (event.kind != sim::Event::Kind::Violated) return rule_behind(event);
-  for (const sim::Violation& violation : world.violations()) {
-    if (violation.event == world.moments() && event.text.find(violation.why) != std::string::npos)
-      return rule_of(violation.property);
-  }
-  return "";
+  return rule_of(world.violations()[event.violation].property);
 }
 
 // A line about adopting a term has the new one. A leader that steps down keeps the term that it led.
@@ -469,7 +465,8 @@ void add_subject(const sim::World& world, const sim::Event& event, StoryLine& li
   using Kind = sim::Event::Kind;
   line.names = world.config().names;
   line.is_lost_message = event.kind == Kind::Lost && event.loss != sim::LossReason::NetworkFull;
-  line.is_violation = event.kind == Kind::Violated;
+  if (event.kind == Kind::Violated)
+    line.violation = std::make_shared<const sim::Violation>(world.violations()[event.violation]);
   line.topic = topic_of(world, event);
   if (is_cut_short(world, line)) line.topic = Topic::Detail;
   line.index = event.kind == Kind::SnapshotMade || line.topic == Topic::Crash ? event.message_index

@@ -55,7 +55,7 @@ struct StoryLine {
   sim::Names names{};  // of the servers, so that folding does not take the digits of "etcd-0" for a number
   bool begins_cycle = false;  // it explains why the lines before it repeat from here on
   bool is_lost_message = false;
-  bool is_violation = false;
+  std::shared_ptr<const sim::Violation> violation{};  // null unless the line reports one
   Topic topic = Topic::Detail;
   // Commit: the entry. Overwrite: the first one. Crash: the first torn one, or 0.
   // Restart, CatchUp and snapshots: the last one.

@@ -224,7 +224,7 @@ void tell_mistakes(const sim::World& world, std::vector<StoryLine>& lines) {
     const auto overrules = [&](const sim::Mistake& one) { return one.ruling && one.node == line.node; };
     if (std::none_of(world.mistakes().begin(), world.mistakes().end(), overrules)) continue;
     line.why.clear();  // it would be the paper's reason
-    if (!line.is_violation) line.rule = "";
+    if (line.violation == nullptr) line.rule = "";
   }
   if (world.config().changed_rules != nullptr) {
     for (const sim::Mistake& mistake : world.mistakes()) tell_vote_in_old_term(world, mistake, lines);
