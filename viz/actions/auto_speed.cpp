@@ -57,9 +57,9 @@ std::optional<std::int64_t> next_plan_us(const lab::Timeline& timeline, std::int
 bool brings_counted_reply(const sim::World& world, const Focus& focus) {
   constexpr std::size_t kMaxVoters = 7;
   const sim::Event& event = world.events().front();
-  const bool is_of_read = focus.kind == Focus::Kind::Request && focus.request != 0 &&
+  const bool is_of_read = focus.topic == lab::Topic::Request && focus.request != 0 &&
                           world.requests()[static_cast<std::size_t>(focus.request - 1)].is_read();
-  if (!traits_of(focus.kind).counts_replies() || event.kind != sim::Event::Kind::Delivered ||
+  if (!traits_of(focus.topic).counts_replies() || event.kind != sim::Event::Kind::Delivered ||
       !raft::is_response(event.message_type) || world.members().size() > kMaxVoters)
     return false;
   const bool is_of_heartbeat = event.apparent_type() == raft::MessageType::MsgHeartbeatResp;
@@ -168,11 +168,12 @@ void AutoSpeed::find_cue(const lab::Timeline& timeline, std::int64_t until_us) {
       const bool is_campaign = line.topic == lab::Topic::Election || line.topic == lab::Topic::PreVote;
       picker.add(event_of(line, world));
       if (is_campaign && (std::exchange(election_term_, line.term) != line.term ||
-                          traits_of(picker.focus().kind).lasts == FocusKind::Lasts::Summary))
+                          traits_of(picker.focus().topic).lasts == TopicTraits::Lasts::Summary))
         found.starts_election = true;
     }
     found.changes_caption = picker.focus().serial != serial;
-    const bool is_marked = picker.focus().event != last_event && traits_of(picker.focus().kind).still_s > 0;
+    const bool is_marked =
+        picker.focus().event != last_event && traits_of(picker.focus().topic).still_s > 0;
     if (found.time_us > now_us_ &&
         (found.changes_caption || found.starts_election || found.is_counted || is_marked))
       cue = found;
@@ -193,7 +194,7 @@ double AutoSpeed::advance(const lab::Timeline& timeline, double real_s, std::int
   if (!focus_timer.has_seen(timeline) || focus_timer.wants_stillness(clock_s) || real_s <= 0) return 0;
   const Focus& focus = focus_timer.picker().focus();
   const double unread_s = focus_timer.unread_s(clock_s);
-  if (unread_s > 0 && traits_of(focus.kind).lasts != FocusKind::Lasts::Summary) busy_s_ = 0;
+  if (unread_s > 0 && traits_of(focus.topic).lasts != TopicTraits::Lasts::Summary) busy_s_ = 0;
   double forward_us = advance(timeline, real_s, stop_us);
 
   // The focus_timer may have changed its focus without an event.

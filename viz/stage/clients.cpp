@@ -261,12 +261,12 @@ void lay_out_travelling_request(Stage& stage) {
   const auto& all = stage.frame.requests;
   const auto request = std::find_if(all.begin(), all.end(),
                                     [&](const RequestView& one) { return one.id == focus->request; });
-  if (!stage.frame.clock || request == all.end() || focus->kind == Focus::Kind::Load ||
+  if (!stage.frame.clock || request == all.end() || focus->topic == lab::Topic::Load ||
       stage.decision != nullptr)
     return;
   const bool is_reply = request->status == sim::RequestState::Committed;
   const std::size_t server = stage.index_of(request->node);
-  if (server >= stage.at.size() || is_reply != (focus->kind == Focus::Kind::Reply) ||
+  if (server >= stage.at.size() || is_reply != (focus->topic == lab::Topic::Reply) ||
       (!is_reply && !request->open) || (share >= 1 && (!is_reply || focus->time_us != stage.frame.time_us)))
     return;
   const Curve& way = stage.route_from_client(server).curve;

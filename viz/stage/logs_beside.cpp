@@ -16,7 +16,7 @@ struct LogsBesideKept : StageKept {};
 // The entries that the caption is about, where they will go.
 void draw_missing_entries(const Stage& logs) {
   const Focus* focus = logs.frame.focus.get();
-  if (focus == nullptr || focus->kind != Focus::Kind::CatchUp) return;
+  if (focus == nullptr || focus->topic != lab::Topic::CatchUp) return;
   for (std::size_t i = 0; i < logs.at.size(); ++i) {
     const MemberView& member = logs.frame.members[i];
     if (!focus->servers[static_cast<std::size_t>(member.id.value())] ||

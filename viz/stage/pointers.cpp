@@ -105,7 +105,7 @@ void add_own_pointers(Stage& stage, std::size_t i) {
                 theme.text);
   // Under load, a pointer for each read would hop about, and push the tally away.
   const Frame& frame = stage.frame;
-  const bool is_loaded = frame.clock && frame.focus != nullptr && frame.focus->kind == Focus::Kind::Load;
+  const bool is_loaded = frame.clock && frame.focus != nullptr && frame.focus->topic == lab::Topic::Load;
   const ReadView* read = is_loaded && !is_selected ? nullptr : shown_read(member);
   const bool waits_to_apply = read != nullptr && read->phase == ReadView::Phase::Applying;
   if (stage.frame.cluster != nullptr && (is_asked(StageDetail::LastApplied) || waits_to_apply ||

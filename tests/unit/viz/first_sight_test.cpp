@@ -116,7 +116,7 @@ TEST_SUITE("first sight") {
     screen.draw();
     screen.app().set_playing(false);
     screen.draw(2);
-    EXPECT(screen.frame().focus->kind != Focus::Kind::None);
+    EXPECT(screen.frame().focus->topic != lab::Topic::Detail);
   }
 
   TEST_CASE("a link to a selected server keeps its panel shut if it was, and a panel can be closed") {

@@ -20,12 +20,12 @@ namespace {
 struct PickedEvents : FocusPicker {
   PickedEvents() : FocusPicker(150'000) {}
 
-  Focus::Kind take(Focus::Kind kind, std::int64_t time_ms, std::uint64_t server, std::uint64_t term = 1) {
-    Focus event{kind, 0, ++events, time_ms * 1000, raft::NodeId(server), ServerSet().set(server)};
+  lab::Topic take(lab::Topic topic, std::int64_t time_ms, std::uint64_t server, std::uint64_t term = 1) {
+    Focus event{topic, 0, ++events, time_ms * 1000, raft::NodeId(server), ServerSet().set(server)};
     event.first_term = event.term = raft::Term(term);
     event.what = "event " + std::to_string(events);
     add(event);
-    return focus().kind;
+    return focus().topic;
   }
   std::uint64_t events = 0;
 };
@@ -70,30 +70,30 @@ struct WatchedRun {
 }  // namespace
 
 TEST_SUITE("focus") {
-  using FocusOf = Focus::Kind;
+  using lab::Topic;
 
   TEST_CASE("a server's third election in a row becomes a summary, which keeps its caption") {
     PickedEvents picked;
-    EXPECT(picked.take(FocusOf::Election, 200, 3, 4) == FocusOf::Election);
-    EXPECT(picked.take(FocusOf::Election, 400, 3, 5) == FocusOf::Election);
-    EXPECT(picked.take(FocusOf::Election, 600, 3, 6) == FocusOf::Campaigns);
+    EXPECT(picked.take(Topic::Election, 200, 3, 4) == Topic::Election);
+    EXPECT(picked.take(Topic::Election, 400, 3, 5) == Topic::Election);
+    EXPECT(picked.take(Topic::Election, 600, 3, 6) == Topic::Campaigns);
     const std::uint64_t serial = picked.focus().serial;
-    picked.take(FocusOf::Election, 800, 3, 7);
+    picked.take(Topic::Election, 800, 3, 7);
     EXPECT(picked.focus().serial == serial);
     EXPECT(picked.focus().first_term == raft::Term(4));
 
     // Another server's first election is news, and the summary does not interrupt it.
-    EXPECT(picked.take(FocusOf::Election, 900, 2, 2) == FocusOf::Election);
-    EXPECT(picked.take(FocusOf::Election, 910, 3, 8) == FocusOf::Election);
-    EXPECT(picked.take(FocusOf::Leader, 940, 2, 2) == FocusOf::Leader);
-    EXPECT(picked.take(FocusOf::Election, 1100, 3, 9) == FocusOf::Campaigns);
+    EXPECT(picked.take(Topic::Election, 900, 2, 2) == Topic::Election);
+    EXPECT(picked.take(Topic::Election, 910, 3, 8) == Topic::Election);
+    EXPECT(picked.take(Topic::Leader, 940, 2, 2) == Topic::Leader);
+    EXPECT(picked.take(Topic::Election, 1100, 3, 9) == Topic::Campaigns);
     EXPECT(picked.focus().first_term == raft::Term(4));
   }
 
   TEST_CASE("an election that cannot be won does not interrupt one that can") {
     PickedEvents picked;
-    picked.take(FocusOf::Election, 200, 3, 2);
-    Focus futile{FocusOf::Election, 0, 9, 210'000, raft::NodeId(1)};
+    picked.take(Topic::Election, 200, 3, 2);
+    Focus futile{Topic::Election, 0, 9, 210'000, raft::NodeId(1)};
     futile.is_futile = true;
     picked.add(futile);
     EXPECT(picked.focus().server == raft::NodeId(3));

@@ -207,7 +207,7 @@ class Viewer {
     const bool is_same =
         std::exchange(serial_, frame.focus->serial) == frame.focus->serial && headline == headline_;
     const std::string before = std::exchange(reason_, reason);
-    if (frame.focus->kind == Focus::Kind::None || says("There is no leader") || says(" leads term ") ||
+    if (frame.focus->topic == lab::Topic::Detail || says("There is no leader") || says(" leads term ") ||
         says(" keep") || says("Clients have sent") || says("Violated") || !frame.clock)
       return;
     // A narrow caption puts its age before the reason, and then has less room for it.
@@ -339,7 +339,7 @@ class Viewer {
                since_s > gesture_s_ + 1.1 && now_s_ - since_s < 1.5 && is_automatic_ && is_settled) {
       report("a read's steps are gone too soon", "S" + id);
     }
-    if (frame.focus->kind == Focus::Kind::StaleRead && frame.focus->server == member.id &&
+    if (frame.focus->topic == lab::Topic::StaleRead && frame.focus->server == member.id &&
         now_s_ - gesture_s_ > 1.1 && !has("stale"))
       report("a stale read is not called stale at its server", "S" + id);
   }

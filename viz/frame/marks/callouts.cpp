@@ -314,7 +314,7 @@ class CalloutList {
   // Returns false if there is none to tell of.
   bool add_stale_read() {
     const Focus* focus = frame_.focus.get();
-    const bool is_loaded = frame_.clock && focus != nullptr && focus->kind == Focus::Kind::Load;
+    const bool is_loaded = frame_.clock && focus != nullptr && focus->topic == lab::Topic::Load;
     const auto read =
         std::find_if(frame_.requests.rbegin(), frame_.requests.rend(), [&](const RequestView& one) {
           const bool is_replaced = frame_.requests.back().sent_us > one.done_us;
@@ -398,7 +398,7 @@ class CalloutList {
   // A voter that steps down and keeps its term has failed a quorum check.
   void add_step_down() {
     const Focus* focus = frame_.focus.get();
-    if (focus != nullptr && focus->kind == Focus::Kind::StepDown && focus->server == member_.id &&
+    if (focus != nullptr && focus->topic == lab::Topic::StepDown && focus->server == member_.id &&
         focus->term == status_.hard_state.term && status_.soft_state.role == raft::Role::Follower &&
         status_.conf_state.has_voter(member_.id)) {
       const auto replies = [&](raft::NodeId id) {

@@ -56,13 +56,13 @@ void add_story_line(const ReplayedStep& step, DecisionMark& mark) {
   const lab::Records<lab::StoryLine> story = step.timeline.story(SIZE_MAX);
   auto line = std::partition_point(story.begin(), story.end(),
                                    [&](const lab::StoryLine& one) { return one.event < mark.event; });
-  Focus::Kind gravest = Focus::Kind::None;
+  int highest = -1;
   for (; line != story.end() && line->event == mark.event && line->time_us == mark.time_us; ++line) {
     const bool is_its = line->node == mark.server || (line->request != 0 && line->request == mark.request);
     if (line->topic == lab::Topic::Detail || line->violation != nullptr || !is_its) continue;
-    const Focus::Kind kind = event_of(*line, step.after).kind;
-    if (!mark.told.what.empty() && kind <= gravest) continue;
-    gravest = kind;
+    const int priority = traits_of(event_of(*line, step.after).topic).priority;
+    if (priority <= highest) continue;
+    highest = priority;
     mark.told = {kept_without_padding(line->what), kept_without_padding(first_sentences(line->why)),
                  line->rule};
   }

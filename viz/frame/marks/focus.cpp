@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/check.h"
 #include "base/text.h"
 #include "viz/drawing/sentences.h"
 #include "viz/frame/entry_words.h"
@@ -12,123 +11,93 @@
 namespace raftarium::viz {
 namespace {
 
-using Lasts = FocusKind::Lasts;
-using Group = FocusKind::Group;
+using lab::Topic;
+using Lasts = TopicTraits::Lasts;
+using Group = TopicTraits::Group;
 
-constexpr std::array<FocusKind, static_cast<std::size_t>(Focus::Kind::Violation) + 1> kFocusKinds{{
-    {Focus::Kind::None, Group::Background, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::State, Group::Background, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::Load, Group::Client, Lasts::Summary, 2, 0},
-    {Focus::Kind::Campaigns, Group::Campaign, Lasts::Summary, 2, 0},
-    {Focus::Kind::Churn, Group::Leadership, Lasts::Summary, 2, 0},
-    {Focus::Kind::Action, Group::Action, Lasts::Moment, 2, 0},
-    {Focus::Kind::Restart, Group::Action, Lasts::Moment, 2, 2},
-    {Focus::Kind::Request, Group::Client, Lasts::UntilDone, 2, kClientTravelS},
-    {Focus::Kind::Retry, Group::Client, Lasts::UntilDone, 2.5, kClientTravelS},
-    {Focus::Kind::Reply, Group::Client, Lasts::Moment, 2.5, 2},
-    {Focus::Kind::Commit, Group::Client, Lasts::Moment, 2, 1.2},
-    {Focus::Kind::PreVote, Group::Campaign, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::Election, Group::Campaign, Lasts::UntilDone, 2, 0},
-    {Focus::Kind::Other, Group::Rare, Lasts::Moment, 2, 0},
-    {Focus::Kind::CaughtUp, Group::Rare, Lasts::Moment, 2.5, 1.5, true},
-    {Focus::Kind::CatchUp, Group::Rare, Lasts::UntilDone, 2.5, 0, true},
-    {Focus::Kind::SnapshotSent, Group::Rare, Lasts::UntilDone, 2.5, 0, true},
-    {Focus::Kind::Stall, Group::Rare, Lasts::Moment, 2.5, 0, true},
-    {Focus::Kind::Storage, Group::Rare, Lasts::Moment, 3, 2.2, true},
-    {Focus::Kind::Leader, Group::Leadership, Lasts::Moment, 3, 1.8, true},
-    {Focus::Kind::StepDown, Group::Leadership, Lasts::Moment, 3, 2.2, true},
-    {Focus::Kind::Overwrite, Group::Loss, Lasts::Moment, 3.5, 2.2, true},
-    {Focus::Kind::StaleRead, Group::Harm, Lasts::Moment, 4, 2.5, true},
-    {Focus::Kind::Violation, Group::Harm, Lasts::Moment, 4, 2.5, true},
+constexpr std::array<TopicTraits, static_cast<std::size_t>(Topic::Violation) + 1> kTopicTraits{{
+    {Topic::Detail, 0, Group::Background, Lasts::UntilDone, 2, 0},
+    {Topic::State, 1, Group::Background, Lasts::UntilDone, 2, 0},
+    {Topic::Load, 2, Group::Client, Lasts::Summary, 2, 0},
+    {Topic::Campaigns, 3, Group::Campaign, Lasts::Summary, 2, 0},
+    {Topic::Churn, 4, Group::Leadership, Lasts::Summary, 2, 0},
+    {Topic::Action, 5, Group::Action, Lasts::Moment, 2, 0},
+    {Topic::TornWrite, 18, Group::Storage, Lasts::Moment, 3, 2.2, true},
+    {Topic::Restart, 6, Group::Action, Lasts::Moment, 2, 2},
+    {Topic::Request, 7, Group::Client, Lasts::UntilDone, 2, kClientTravelS},
+    {Topic::Retry, 8, Group::Client, Lasts::UntilDone, 2.5, kClientTravelS},
+    {Topic::Reply, 9, Group::Client, Lasts::Moment, 2.5, 2},
+    {Topic::StaleRead, 22, Group::Harm, Lasts::Moment, 4, 2.5, true},
+    {Topic::Commit, 10, Group::Client, Lasts::Moment, 2, 1.2},
+    {Topic::PreVote, 11, Group::Campaign, Lasts::UntilDone, 2, 0},
+    {Topic::Election, 12, Group::Campaign, Lasts::UntilDone, 2, 0},
+    {Topic::Leader, 19, Group::Leadership, Lasts::Moment, 3, 1.8, true},
+    {Topic::StepDown, 20, Group::Leadership, Lasts::Moment, 3, 2.2, true},
+    {Topic::Overwrite, 21, Group::Loss, Lasts::Moment, 3.5, 2.2, true},
+    {Topic::Recovery, 18, Group::Storage, Lasts::Moment, 3, 2.2, true},
+    {Topic::SnapshotTaken, 18, Group::Storage, Lasts::Moment, 3, 2.2, true},
+    {Topic::SnapshotSent, 16, Group::Rare, Lasts::UntilDone, 2.5, 0, true},
+    {Topic::SnapshotInstalled, 18, Group::Storage, Lasts::Moment, 3, 2.2, true},
+    {Topic::CatchUp, 15, Group::Rare, Lasts::UntilDone, 2.5, 0, true},
+    {Topic::CaughtUp, 14, Group::Rare, Lasts::Moment, 2.5, 1.5, true},
+    {Topic::Stall, 17, Group::Rare, Lasts::Moment, 2.5, 0, true},
+    {Topic::Other, 13, Group::Rare, Lasts::Moment, 2, 0},
+    {Topic::Violation, 23, Group::Harm, Lasts::Moment, 4, 2.5, true},
 }};
 
-constexpr bool has_row_for_each_focus() {
-  for (std::size_t i = 0; i < kFocusKinds.size(); ++i) {
-    if (kFocusKinds.at(i).kind != static_cast<Focus::Kind>(i)) return false;
+constexpr bool has_row_for_each_topic() {
+  for (std::size_t i = 0; i < kTopicTraits.size(); ++i) {
+    if (kTopicTraits.at(i).topic != static_cast<Topic>(i)) return false;
   }
   return true;
 }
-static_assert(has_row_for_each_focus(), "kFocusKinds needs a row for each Focus::Kind, in the same order");
+static_assert(has_row_for_each_topic(), "kTopicTraits needs a row for each lab::Topic, in the same order");
 
 constexpr int kMaxRepeats = 2;  // of the same thing get captions of their own
 constexpr std::size_t kMaxWaitingRequests = 2;
 
 // A new leader's no-op and a membership change have other captions.
-Focus::Kind kind_of_commit(const lab::StoryLine& line, const sim::World& world) {
+Topic topic_of_commit(const lab::StoryLine& line, const sim::World& world) {
   const auto entry = entry_in(world, line.node, line.index);
-  if (entry && (entry->type != raft::EntryType::Normal || entry->data.size() == 0))
-    return Focus::Kind::None;
+  if (entry && (entry->type != raft::EntryType::Normal || entry->data.size() == 0)) return Topic::Detail;
   // With many requests, the tally is at the next entry already.
-  return world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests ? Focus::Kind::Load
-                                                                             : Focus::Kind::Commit;
+  return world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests ? Topic::Load : Topic::Commit;
 }
 
-// Returns Load if the request is one of many, and otherwise `single`.
-Focus::Kind kind_of_request(const lab::StoryLine& line, const sim::World& world, Focus::Kind single) {
-  if (line.request == 0 || line.request > world.requests().size()) return Focus::Kind::None;
+// Returns Load if the request is one of many, and otherwise the line's topic.
+Topic topic_of_request(const lab::StoryLine& line, const sim::World& world) {
+  if (line.request == 0 || line.request > world.requests().size()) return Topic::Detail;
   const bool is_of_load = world.requests()[static_cast<std::size_t>(line.request - 1)].load != 0;
   const bool is_crowded =
-      single != Focus::Kind::Reply && world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests;
-  return (is_of_load || is_crowded) && !line.is_by_hand ? Focus::Kind::Load : single;
+      line.topic != Topic::Reply && world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests;
+  return (is_of_load || is_crowded) && !line.is_by_hand ? Topic::Load : line.topic;
 }
 
-Focus::Kind kind_of_line(const lab::StoryLine& line, const sim::World& world) {
-  using Kind = Focus::Kind;
-  using lab::Topic;
-  static constexpr std::array<std::pair<Topic, Kind>, 24> kKinds{{
-      {Topic::Detail, Kind::None},
-      {Topic::Action, Kind::Action},
-      {Topic::Crash, Kind::Action},
-      {Topic::Restart, Kind::Restart},
-      {Topic::Load, Kind::Action},
-      {Topic::Request, Kind::Request},
-      {Topic::Retry, Kind::Retry},
-      {Topic::Reply, Kind::Reply},
-      {Topic::StaleRead, Kind::StaleRead},
-      {Topic::Commit, Kind::Commit},
-      {Topic::PreVote, Kind::PreVote},
-      {Topic::Election, Kind::Election},
-      {Topic::Leader, Kind::Leader},
-      {Topic::StepDown, Kind::StepDown},
-      {Topic::Overwrite, Kind::Overwrite},
-      {Topic::Recovery, Kind::Storage},
-      {Topic::SnapshotTaken, Kind::Storage},
-      {Topic::SnapshotSent, Kind::SnapshotSent},
-      {Topic::SnapshotInstalled, Kind::Storage},
-      {Topic::CatchUp, Kind::CatchUp},
-      {Topic::CaughtUp, Kind::CaughtUp},
-      {Topic::Stall, Kind::Stall},
-      {Topic::Other, Kind::Other},
-      {Topic::Violation, Kind::Violation},
-  }};
-  const auto& [topic, kind] = kKinds.at(static_cast<std::size_t>(line.topic));
-  CHECK(topic == line.topic, "kKinds needs a row for each lab::Topic, in the same order");
-  if (kind == Kind::Commit) return kind_of_commit(line, world);
-  if (traits_of(kind).group == Group::Client) return kind_of_request(line, world, kind);
-  return topic == Topic::Crash && !line.index.is_zero() ? Kind::Storage : kind;
+Topic topic_in_caption(const lab::StoryLine& line, const sim::World& world) {
+  if (line.topic == Topic::Commit) return topic_of_commit(line, world);
+  return traits_of(line.topic).group == Group::Client ? topic_of_request(line, world) : line.topic;
 }
 
 }  // namespace
 
-const FocusKind& traits_of(Focus::Kind kind) { return kFocusKinds.at(static_cast<std::size_t>(kind)); }
+const TopicTraits& traits_of(Topic topic) { return kTopicTraits.at(static_cast<std::size_t>(topic)); }
 
 Focus event_of(const lab::StoryLine& line, const sim::World& world) {
-  Focus event{kind_of_line(line, world), 0, line.event, line.time_us};
-  if (event.kind == Focus::Kind::None) return event;
+  Focus event{topic_in_caption(line, world), 0, line.event, line.time_us};
+  if (event.topic == Topic::Detail) return event;
   if (line.node.value() <= world.members().size()) event.server = line.node;
-  const bool is_sent = event.kind == Focus::Kind::CatchUp || event.kind == Focus::Kind::SnapshotSent;
+  const bool is_sent = event.topic == Topic::CatchUp || event.topic == Topic::SnapshotSent;
   event.servers.set(static_cast<std::size_t>((is_sent ? line.peer : event.server).value()));
   event.first_term = event.term = line.term;
   event.index = line.index;
   event.request = line.request;
-  event.topic = line.topic;
-  event.is_pre_vote = line.topic == lab::Topic::PreVote;
+  event.is_pre_vote = line.topic == Topic::PreVote;
   event.is_futile = line.is_futile;
-  event.is_by_hand =
-      line.is_by_hand && (traits_of(event.kind).group == Group::Action ||
-                          event.kind == Focus::Kind::Request || event.kind == Focus::Kind::Storage);
+  const Group group = traits_of(event.topic).group;
+  event.is_by_hand = line.is_by_hand &&
+                     (group == Group::Action || group == Group::Storage || event.topic == Topic::Request);
   event.citation = line.rule;
-  if (event.kind == Focus::Kind::Load) return event;
+  if (event.topic == Topic::Load) return event;
   event.what = kept_without_padding(line.what);
   event.why = kept_without_padding(first_sentences(line.why));
   // The line has the reason too, which is too long for a headline.
@@ -163,7 +132,7 @@ void FocusPicker::summarize_campaign(Focus& event) {
   Streak& own = campaigns_.at(static_cast<std::size_t>(event.server.value()));
   extend(own, event);
   if (own.count <= kMaxRepeats) return;
-  event.kind = Focus::Kind::Campaigns;
+  event.topic = Topic::Campaigns;
   for (std::size_t id = 1; id < campaigns_.size(); ++id) {
     const Streak& other = campaigns_.at(id);
     if (other.count <= kMaxRepeats || !is_live(other, event.time_us) ||
@@ -184,30 +153,28 @@ void FocusPicker::summarize_leader(Focus& event) {
 
 void FocusPicker::summarize_client(Focus& event) {
   constexpr std::size_t kMaxFollowed = 16;
-  using Kind = Focus::Kind;
-  if (event.kind == Kind::Request && !event.is_by_hand && ++scripted_requests_ > kMaxRepeats)
-    event.kind = Kind::Load;
-  if (event.kind == Kind::Request) {
+  if (event.topic == Topic::Request && !event.is_by_hand && ++scripted_requests_ > kMaxRepeats)
+    event.topic = Topic::Load;
+  if (event.topic == Topic::Request) {
     if (followed_.size() == kMaxFollowed) followed_.erase(followed_.begin());
     followed_.push_back(event.request);
     is_loaded_ = false;
-  } else if (event.kind == Kind::Commit) {
-    if (is_loaded_) event.kind = Kind::Load;
-  } else if (event.kind == Kind::Load || !follows(event.request)) {
-    event.kind = Kind::Load;
+  } else if (event.topic == Topic::Commit) {
+    if (is_loaded_) event.topic = Topic::Load;
+  } else if (event.topic == Topic::Load || !follows(event.request)) {
+    event.topic = Topic::Load;
     is_loaded_ = true;
-  } else if (event.kind == Kind::Retry && count_repeat(event) > kMaxRepeats) {
-    event.kind = Kind::None;
+  } else if (event.topic == Topic::Retry && count_repeat(event) > kMaxRepeats) {
+    event.topic = Topic::Detail;
   }
 }
 
 int FocusPicker::count_repeat(const Focus& event) {
-  return ++repeats_[{event.topic, event.citation, event.kind == Focus::Kind::Retry ? event.request : 0}];
+  return ++repeats_[{event.topic, event.citation, event.topic == Topic::Retry ? event.request : 0}];
 }
 
 void FocusPicker::summarize(Focus& event) {
-  using Kind = Focus::Kind;
-  const Group group = traits_of(event.kind).group;
+  const Group group = traits_of(event.topic).group;
   if (group == Group::Action) {
     leaders_ = {};
     repeats_.clear();
@@ -216,54 +183,52 @@ void FocusPicker::summarize(Focus& event) {
     summarize_client(event);
   } else if (group == Group::Campaign) {
     summarize_campaign(event);
-  } else if (group == Group::Rare) {
-    if (!event.is_by_hand && count_repeat(event) > kMaxRepeats) event.kind = Kind::None;
-  } else if (event.kind == Kind::Leader) {
+  } else if (group == Group::Rare || group == Group::Storage) {
+    if (!event.is_by_hand && count_repeat(event) > kMaxRepeats) event.topic = Topic::Detail;
+  } else if (event.topic == Topic::Leader) {
     summarize_leader(event);
-  } else if (event.kind == Kind::Violation) {
-    if (count_repeat(event) > 1) event.kind = Kind::None;
-  } else if (event.kind == Kind::StaleRead) {
-    if (!follows(event.request) && count_repeat(event) > kMaxRepeats) event.kind = Kind::Load;
+  } else if (event.topic == Topic::Violation) {
+    if (count_repeat(event) > 1) event.topic = Topic::Detail;
+  } else if (event.topic == Topic::StaleRead) {
+    if (!follows(event.request) && count_repeat(event) > kMaxRepeats) event.topic = Topic::Load;
   }
   if ((group == Group::Campaign || group == Group::Leadership) && leaders_.count > kMaxRepeats + 1 &&
       is_live(leaders_, event.time_us)) {
-    event.kind = Kind::Churn;
+    event.topic = Topic::Churn;
     event.first_term = leaders_.first_term;
   }
 }
 
 bool FocusPicker::joins(const Focus& event) const {
-  using Kind = Focus::Kind;
-  if (event.kind != focus_.kind) return false;
-  const FocusKind& traits = traits_of(event.kind);
+  if (event.topic != focus_.topic) return false;
+  const TopicTraits& traits = traits_of(event.topic);
   if (traits.lasts == Lasts::Summary)
-    return event.kind == Kind::Churn || event.is_pre_vote == focus_.is_pre_vote;
+    return event.topic == Topic::Churn || event.is_pre_vote == focus_.is_pre_vote;
   if (traits.group == Group::Campaign)
     return event.term == focus_.term && event.is_futile == focus_.is_futile;
-  return event.kind == Kind::Retry && event.what == focus_.what;
+  return event.topic == Topic::Retry && event.what == focus_.what;
 }
 
 bool FocusPicker::gives_way(const Focus& event) const {
-  using Kind = Focus::Kind;
-  const FocusKind& traits = traits_of(event.kind);
+  const TopicTraits& traits = traits_of(event.topic);
+  const TopicTraits& shown = traits_of(focus_.topic);
   if (traits.is_turning_point) return false;
   const bool is_new_action =
-      (traits.group == Group::Action || event.kind == Kind::Request) && event.event > focus_.event;
-  if (event.time_us == focus_.time_us && event.kind < focus_.kind && !is_new_action) return true;
+      (traits.group == Group::Action || event.topic == Topic::Request) && event.event > focus_.event;
+  if (event.time_us == focus_.time_us && traits.priority < shown.priority && !is_new_action) return true;
   const bool is_aside = event.is_futile && !focus_.is_futile;
-  if ((traits.lasts != Lasts::Summary && !is_aside) || event.kind == Kind::Churn) return false;
+  if ((traits.lasts != Lasts::Summary && !is_aside) || event.topic == Topic::Churn) return false;
   // What repeats or is futile interrupts neither a summary nor something that is under way.
-  const FocusKind& shown = traits_of(focus_.kind);
   if (shown.lasts == Lasts::Summary) return goes_on(focus_, event.time_us);
   return shown.lasts == Lasts::UntilDone && shown.group != Group::Background &&
          event.time_us - focus_.time_us < timeout_us_;
 }
 
 void FocusPicker::add(Focus event) {
-  if (event.kind != Focus::Kind::None) summarize(event);
-  if (event.kind == Focus::Kind::None) return;
+  if (event.topic != Topic::Detail) summarize(event);
+  if (event.topic == Topic::Detail) return;
   if (joins(event)) {
-    const bool is_summary = traits_of(event.kind).lasts == Lasts::Summary;
+    const bool is_summary = traits_of(event.topic).lasts == Lasts::Summary;
     focus_.servers = is_summary ? event.servers : focus_.servers | event.servers;
     focus_.first_term = std::min(focus_.first_term, event.first_term);
     focus_.event = event.event;

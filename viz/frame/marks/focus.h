@@ -21,34 +21,7 @@ inline constexpr double kClientTravelS =
 
 // An event keeps the sentence of its line in the story. Only State and the summaries are worded from the frame.
 struct Focus {
-  // In the order of their gravity. kFocusKinds has a row for each.
-  enum class Kind : std::uint8_t {
-    None,   // nothing has happened yet
-    State,  // the last event is over, so the caption describes the cluster
-    Load,
-    Campaigns,  // `servers` start one election after another, since `first_term`
-    Churn,      // one leader follows another, since `first_term`
-    Action,
-    Restart,
-    Request,
-    Retry,
-    Reply,
-    Commit,
-    PreVote,
-    Election,
-    Other,
-    CaughtUp,
-    CatchUp,
-    SnapshotSent,
-    Stall,
-    Storage,  // a write is torn, a torn tail is cut off, or a snapshot is taken or installed
-    Leader,
-    StepDown,
-    Overwrite,
-    StaleRead,
-    Violation
-  };
-  Kind kind = Kind::None;
+  lab::Topic topic = lab::Topic::Detail;  // Detail: nothing has happened yet
   std::uint64_t serial = 0;  // grows with each new caption, and stays if an event only joins this one
   std::uint64_t event = 0;   // the newest one that belongs to it
   std::int64_t time_us = 0;
@@ -58,17 +31,16 @@ struct Focus {
   raft::Term term{};          // of the first event
   raft::Index index{};        // as in StoryLine
   std::uint64_t request = 0;  // as in StoryLine
-  lab::Topic topic = lab::Topic::Detail;
-  bool is_pre_vote = false;  // PreVote and Campaigns
-  bool is_futile = false;    // as in StoryLine
-  bool is_by_hand = false;   // the user has just caused it, so it does not wait for another caption
+  bool is_pre_vote = false;   // PreVote and Campaigns
+  bool is_futile = false;     // as in StoryLine
+  bool is_by_hand = false;    // the user has just caused it, so it does not wait for another caption
   std::string what{};
   std::string why{};
   const char* citation = "";
   std::shared_ptr<const DecisionMark> decision{};  // to be marked while time stands still at it
 };
 
-struct FocusKind {
+struct TopicTraits {
   enum class Lasts : std::uint8_t {
     Moment,
     UntilDone,  // a process, such as an election
@@ -79,12 +51,14 @@ struct FocusKind {
     Action,
     Client,
     Campaign,
-    Rare,  // told only the first few times after an action
+    Rare,     // told only the first few times after an action
+    Storage,  // the same, for torn writes and snapshots on a disk
     Leadership,
     Loss,
     Harm
   };
-  Focus::Kind kind;
+  lab::Topic topic;
+  int priority;  // of two events in one instant, the higher one gets the caption
   Group group;
   Lasts lasts;
   double reading_s;               // real seconds for which its caption stays, at least
@@ -96,10 +70,10 @@ struct FocusKind {
     return lasts != Lasts::Summary && (group == Group::Client || group == Group::Campaign);
   }
 };
-const FocusKind& traits_of(Focus::Kind kind);
-inline bool is_turning_point(const Focus& focus) { return traits_of(focus.kind).is_turning_point; }
+const TopicTraits& traits_of(lab::Topic topic);
+inline bool is_turning_point(const Focus& focus) { return traits_of(focus.topic).is_turning_point; }
 
-// The event of a story's line, of kind None if it never makes a caption. `world`: at that line or later.
+// The event of a story's line, with the topic Detail if it never makes a caption. `world`: at that line or later.
 Focus event_of(const lab::StoryLine& line, const sim::World& world);
 
 // Chooses the focus from a run's events, in their order.
@@ -127,7 +101,7 @@ class FocusPicker {
     bool is_pre_vote = false;
   };
 
-  // These turn an event that repeats into a summary, or into kind None.
+  // These turn an event that repeats into a summary, or into a Detail.
   void summarize(Focus& event);
   void summarize_campaign(Focus& event);
   void summarize_leader(Focus& event);

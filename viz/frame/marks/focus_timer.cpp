@@ -95,7 +95,7 @@ void FocusTimer::enqueue(const Focus& focus) {
     waiting_ = {focus};
   } else if (last->serial != focus.serial && is_turning_point(focus)) {
     if (last->time_us == focus.time_us && waiting_.size() < kMaxWaiting) return waiting_.push_back(focus);
-    if (focus.kind >= waiting_.front().kind) waiting_ = {focus};
+    if (traits_of(focus.topic).priority >= traits_of(waiting_.front().topic).priority) waiting_ = {focus};
   }
 }
 
@@ -111,7 +111,7 @@ bool FocusTimer::may_show_next(bool waits) const {
 
 // If an event has joined the focus that is shown, it gets half the time again.
 void FocusTimer::show(Focus focus, const lab::Timeline& timeline, const Frame& frame) {
-  const FocusKind& traits = traits_of(focus.kind);
+  const TopicTraits& traits = traits_of(focus.topic);
   const bool is_new = shown_ == nullptr || shown_->serial != focus.serial;
   const bool stops =
       frame.clock && frame.clock->waits && traits.still_s > 0 && focus.time_us == frame.time_us;
@@ -120,20 +120,20 @@ void FocusTimer::show(Focus focus, const lab::Timeline& timeline, const Frame& f
   read_s_ = std::max(is_new ? 0 : read_s_, clock_s_ + share * traits.reading_s);
   still_until_s_ = stops ? clock_s_ + share * traits.still_s : 0;
   // A request and its reply are drawn at the client, beside all that goes on.
-  const bool is_at_client = traits.group == FocusKind::Group::Client && focus.kind != Focus::Kind::Commit;
+  const bool is_at_client = traits.group == TopicTraits::Group::Client && focus.topic != lab::Topic::Commit;
   if (stops && !is_at_client) focus.decision = decision_of_event(timeline, focus.event);
   shown_ = std::make_shared<const Focus>(std::move(focus));
 }
 
 void FocusTimer::replace_if_over(const lab::Timeline& timeline, const Frame& frame) {
-  using Kind = Focus::Kind;
+  using lab::Topic;
   const Focus& focus = *shown_;
-  const FocusKind::Lasts lasts = traits_of(focus.kind).lasts;
-  const bool is_old = lasts == FocusKind::Lasts::Summary || !frame.clock
+  const TopicTraits::Lasts lasts = traits_of(focus.topic).lasts;
+  const bool is_old = lasts == TopicTraits::Lasts::Summary || !frame.clock
                           ? !picker_.goes_on(focus, frame.time_us)
                           : clock_s_ - shown_s_ > kLongestMomentS;
-  if (is_current(focus, frame) && (lasts == FocusKind::Lasts::UntilDone || !is_old)) return;
-  picker_.replace({Kind::State, 0, frame.event, frame.time_us});
+  if (is_current(focus, frame) && (lasts == TopicTraits::Lasts::UntilDone || !is_old)) return;
+  picker_.replace({Topic::State, 0, frame.event, frame.time_us});
   show(picker_.focus(), timeline, frame);
 }
 
@@ -171,7 +171,7 @@ void FocusTimer::direct(const lab::Timeline& timeline, const std::optional<PlayC
 
   if (!clock) guard_ = {};
   // The caption waits for a picture that is held back. Pause changes nothing, but a step goes to the present at once.
-  if (clock ? guard_.pass(clock_s_, frame) : has_moved || shown_->kind == Focus::Kind::None) {
+  if (clock ? guard_.pass(clock_s_, frame) : has_moved || shown_->topic == lab::Topic::Detail) {
     const Focus& newest = picker_.focus();
     if (shown_ == nullptr || !clock) {
       waiting_.clear();

@@ -52,7 +52,7 @@ ServerSet campaigners_of(const Focus& focus, const Frame& frame) {
   return servers_where(frame, [&](const MemberView& one) {
     const raft::Status& status = one.status;
     if (!is_among_servers(focus.servers, one.id) || one.process != Process::Running) return false;
-    if (focus.kind == Focus::Kind::Campaigns) return status.soft_state.leader == raft::kNone;
+    if (focus.topic == lab::Topic::Campaigns) return status.soft_state.leader == raft::kNone;
     return status.hard_state.term == focus.term &&
            status.soft_state.role == (focus.is_pre_vote ? raft::Role::PreCandidate : raft::Role::Candidate);
   });
@@ -208,17 +208,17 @@ bool has_confirmed(const MemberView& leader, raft::NodeId id, raft::Index index)
 }
 
 Caption words_of_focus(const Focus& focus, const Frame& frame) {
-  using Kind = Focus::Kind;
-  switch (focus.kind) {
-    case Kind::None:
+  using lab::Topic;
+  switch (focus.topic) {
+    case Topic::Detail:
       return {Words(frame.scenario_title), Words(first_sentence(frame.scenario_description))};
-    case Kind::State:
+    case Topic::State:
       return caption_of_state(frame);
-    case Kind::Load:
+    case Topic::Load:
       return caption_of_load(frame);
-    case Kind::Campaigns:
+    case Topic::Campaigns:
       return caption_of_campaigns(focus, frame);
-    case Kind::Churn:
+    case Topic::Churn:
       return {"Leaders keep changing: " + terms_since(focus, frame, ~ServerSet()),
               caption_of_state(frame).what};
     default:
@@ -259,7 +259,7 @@ bool serves_request(const Frame& frame, const RequestView& request, const Messag
 }  // namespace
 
 bool is_current(const Focus& focus, const Frame& frame) {
-  using Kind = Focus::Kind;
+  using lab::Topic;
   const MemberView* server = find_member(frame, focus.server);
   const RequestView* request = request_of(focus, frame);
   const bool leads = server != nullptr && is_leader(*server);
@@ -267,26 +267,26 @@ bool is_current(const Focus& focus, const Frame& frame) {
     return is_among_servers(focus.servers, one.id) && lags_behind(one, *server) &&
            reaches(frame, server->id, one.id);
   };
-  switch (focus.kind) {
-    case Kind::CatchUp:
+  switch (focus.topic) {
+    case Topic::CatchUp:
       return leads && servers_where(frame, is_repaired).any();
-    case Kind::Restart:
+    case Topic::Restart:
       return server == nullptr || server->process == Process::Crashed ||
              (server->status.hard_state.term == focus.term && server->status.last_index == focus.index);
-    case Kind::Request:
+    case Topic::Request:
       return request != nullptr && request->open && request->node == focus.server;
-    case Kind::Retry:
+    case Topic::Retry:
       return request != nullptr && request->open;
-    case Kind::Campaigns:
-    case Kind::PreVote:
-    case Kind::Election:
+    case Topic::Campaigns:
+    case Topic::PreVote:
+    case Topic::Election:
       return campaigners_of(focus, frame).any();
-    case Kind::Commit:
-    case Kind::Leader:
+    case Topic::Commit:
+    case Topic::Leader:
       return leads && server->status.hard_state.term == focus.term;
-    case Kind::StepDown:
+    case Topic::StepDown:
       return !leads;
-    case Kind::SnapshotSent:
+    case Topic::SnapshotSent:
       return std::any_of(frame.messages.begin(), frame.messages.end(), [&](const MessageView& view) {
         return view.message.type == raft::MessageType::MsgSnap && view.message.from == focus.server;
       });
@@ -298,22 +298,22 @@ bool is_current(const Focus& focus, const Frame& frame) {
 Caption caption_of(const Focus& focus, const Frame& frame) {
   Caption caption = words_of_focus(focus, frame);
   caption.citation = focus.citation;
-  const FocusKind& traits = traits_of(focus.kind);
-  if (traits.group == FocusKind::Group::Harm) caption.tone = Caption::Tone::Harm;
+  const TopicTraits& traits = traits_of(focus.topic);
+  if (traits.group == TopicTraits::Group::Harm) caption.tone = Caption::Tone::Harm;
   const bool is_awaited = frame.clock && frame.clock->waits;
-  if ((traits.lasts == FocusKind::Lasts::Moment && !is_awaited && !is_recent(frame, focus.time_us)) ||
+  if ((traits.lasts == TopicTraits::Lasts::Moment && !is_awaited && !is_recent(frame, focus.time_us)) ||
       !is_current(focus, frame))
     caption.when = time_ago(frame, focus.time_us);
   return caption;
 }
 
 bool names_message(const Focus& focus, const Frame& frame, const MessageView& view) {
-  using Kind = Focus::Kind;
+  using lab::Topic;
   using Type = raft::MessageType;
   constexpr double kShortestFlightS = 0.3;  // a label that comes and goes more quickly would flash
   const raft::Message& m = view.message;
-  const bool is_first = traits_of(focus.kind).lasts != FocusKind::Lasts::Summary &&
-                        focus.kind != Kind::State &&
+  const bool is_first = traits_of(focus.topic).lasts != TopicTraits::Lasts::Summary &&
+                        focus.topic != Topic::State &&
                         view.sent_us - focus.time_us < frame.cluster->shortest_election_us() / 2;
   if (frame.clock && !is_first &&
       static_cast<double>(view.deliver_us - view.sent_us) < kShortestFlightS * 1e6 * frame.clock->speed)
@@ -325,24 +325,24 @@ bool names_message(const Focus& focus, const Frame& frame, const MessageView& vi
   const raft::NodeId asked = is_reply ? m.from : m.to;
   const RequestView* request = request_of(focus, frame);
   const MemberView* leader = current_leader(frame);
-  switch (focus.kind) {
-    case Kind::State:
+  switch (focus.topic) {
+    case Topic::State:
       if (leader == nullptr) return is_ballot && is_among_servers(latest_candidates(frame), asker);
       return asker == leader->id && is_routine(view) != is_replicating(*leader);
-    case Kind::CatchUp:
+    case Topic::CatchUp:
       return asker == focus.server && is_among_servers(focus.servers, asked) && !is_routine(view);
-    case Kind::Request:
-    case Kind::Retry:
+    case Topic::Request:
+    case Topic::Retry:
       return request != nullptr && serves_request(frame, *request, view);
-    case Kind::Commit:
+    case Topic::Commit:
       return m.type == Type::MsgAppResp && asker == focus.server && m.index == focus.index &&
              !is_routine(view) && !has_confirmed(*find_member(frame, asker), asked, focus.index);
-    case Kind::Campaigns:
-    case Kind::PreVote:
-    case Kind::Election:
+    case Topic::Campaigns:
+    case Topic::PreVote:
+    case Topic::Election:
       return is_among_servers(focus.servers, asker) &&
              (focus.is_pre_vote ? m.type == Type::MsgPreVote || m.type == Type::MsgPreVoteResp : is_ballot);
-    case Kind::Other:
+    case Topic::Other:
       return asker == focus.server && m.type == Type::MsgTimeoutNow;
     default:
       return false;

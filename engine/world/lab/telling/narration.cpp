@@ -413,8 +413,9 @@ Topic topic_of(const sim::World& world, const sim::Event& event) {
     case Kind::Acted:
       if (event.command->kind == sim::Command::Kind::Retry) return Topic::Retry;
       if (sim::stands_in_for_time(*event.command)) return Topic::Detail;
-      if (event.command->kind == sim::Command::Kind::Load) return Topic::Load;
-      if (event.command->kind == sim::Command::Kind::Crash) return Topic::Crash;
+      if (event.command->kind == sim::Command::Kind::Load) return Topic::Action;
+      if (event.command->kind == sim::Command::Kind::Crash && !event.message_index.is_zero())
+        return Topic::TornWrite;
       if (event.command->kind == sim::Command::Kind::Restart) return Topic::Restart;
       return sim::is_of_clients(event.command->kind) ? Topic::Request : Topic::Action;
     case Kind::Raft:
@@ -469,8 +470,8 @@ void add_subject(const sim::World& world, const sim::Event& event, StoryLine& li
     line.violation = std::make_shared<const sim::Violation>(world.violations()[event.violation]);
   line.topic = topic_of(world, event);
   if (is_cut_short(world, line)) line.topic = Topic::Detail;
-  line.index = event.kind == Kind::SnapshotMade || line.topic == Topic::Crash ? event.message_index
-                                                                              : event.raft.entry.index;
+  line.index = event.kind == Kind::SnapshotMade || line.topic == Topic::TornWrite ? event.message_index
+                                                                                  : event.raft.entry.index;
   line.request = line.topic == Topic::Request ? world.requests().size() : event.request;
   if (line.topic == Topic::Retry && event.command != nullptr) line.request = event.command->request;
   line.peer = event.raft.peer;

@@ -12,13 +12,18 @@
 
 namespace raftarium::lab {
 
-// What a line is about, for a screen that has room for only one line.
+// What a line is about, for a screen that has room for only one line. The order means nothing, except that Violation is
+// the last.
 enum class Topic : std::uint8_t {
   Detail,  // such as a lost message or a refused vote
-  Action,  // of the scenario or the user, except those below
-  Crash,
+  // No line has these four, with which a screen sums up many lines.
+  State,      // the last event is over, so the caption describes the cluster
+  Load,       // clients send many requests
+  Campaigns,  // servers start one election after another
+  Churn,      // one leader follows another
+  Action,     // of the scenario or the user, except those below
+  TornWrite,  // a crash in the middle of a write
   Restart,
-  Load,     // clients begin to send many requests
   Request,  // of a single client
   Retry,    // it was redirected, rejected or not answered
   Reply,    // it has ended, also without a reply
@@ -57,7 +62,7 @@ struct StoryLine {
   bool is_lost_message = false;
   std::shared_ptr<const sim::Violation> violation{};  // null unless the line reports one
   Topic topic = Topic::Detail;
-  // Commit: the entry. Overwrite: the first one. Crash: the first torn one, or 0.
+  // Commit: the entry. Overwrite: the first one. TornWrite: the first torn one.
   // Restart, CatchUp and snapshots: the last one.
   raft::Index index{};
   std::uint64_t request = 0;  // Request, Retry, Reply and StaleRead
