@@ -14,13 +14,9 @@
 namespace raftarium::viz {
 namespace {
 
-std::size_t step_of(const classroom::PlayedAnswer& played) {
-  return played.position.step.value_or(classroom::first_stop(*played.spec, played.position.variant).step);
-}
-
 // The end of the position's step, or else its beginning.
 classroom::StepEnd first_shown(const classroom::PlayedAnswer& played, bool is_at_end) {
-  const std::size_t ended = played.is_at_opening() ? 0 : step_of(played) + (is_at_end ? 1 : 0);
+  const std::size_t ended = played.is_at_opening() ? 0 : played.stop().step + (is_at_end ? 1 : 0);
   return ended == 0 ? classroom::StepEnd{played.run.from_us} : played.run.ends[ended - 1];
 }
 
@@ -101,9 +97,17 @@ void AnswerActivity::open_cluster(lab::Timeline cluster) {
   selection.dock.high = false;  // a phone begins with the run, not the text
   selection.guide.mode = Guidance::Mode::Answer;
   bench().sight() = Sight::nothing();
-  if (has_run)
-    arrange_for_answer(played_ ? spec() : card_.spec(), (played_ ? position() : card_.position).variant,
-                       selection);
+  if (has_run) arrange_for_answer(spec(), position().variant, selection);
+}
+
+void AnswerActivity::set_position(classroom::AnswerPosition to,
+                                  std::optional<classroom::PlayedAnswer> played) {
+  if (to.variant != position().variant) card_.steps_seen = 0;
+  if (played) played_ = std::move(played);
+  played_->move_to(std::move(to));
+  // Already while its last step plays, because a reload goes to that step's end.
+  if (is_round() && scene_of(*played_, false) == RoundScene::Question && stop().variant != spec().usual)
+    played_->position.tried.insert(stop().variant);
 }
 
 // Also takes back what the user has done.
@@ -119,19 +123,19 @@ lab::Resumable<> AnswerActivity::open_run(classroom::PlayedAnswer played, Arriva
     static_cast<void>(cluster.act(actions[i].command));  // the board has taken it
   }
   co_await cluster.run_until_in_parts(first_shown(played, arrival == Arrival::AtOnce).time_us - 1);
+  classroom::AnswerPosition to = played.position;
   // The card says that a win from here earns the point.
   if (played.attack && played.attack->moves.empty() && work_.stake_in(card_) == StudentWork::Stake::Open)
-    played.position.solver = classroom::AnswerPosition::Solver::Unknown;
-  played_ = std::move(played);
+    to.solver = classroom::AnswerPosition::Solver::Unknown;
+  set_position(std::move(to), std::move(played));
   open_cluster(std::move(cluster));
   co_await approach(arrival);
 }
 
 lab::Resumable<> AnswerActivity::play_to(classroom::AnswerPosition to, Arrival arrival) {
-  const bool is_same_run = to.variant == position().variant && to.moves == position().moves &&
-                           to.off == position().off && to.step;
-  if (is_same_run) {
-    played_->position = std::move(to);
+  const bool has_same_moves = played_->attack ? to.moves == played_->attack->moves : !to.moves;
+  if (to.variant == position().variant && has_same_moves && to.off == position().off && to.step) {
+    set_position(std::move(to));
     co_return co_await approach(arrival);
   }
   auto played = co_await classroom::play_answer_in_parts(*card_.answer, std::move(to));
@@ -144,9 +148,9 @@ void AnswerActivity::go(classroom::AnswerPosition to, Arrival arrival) {
 }
 
 void AnswerActivity::go(classroom::AnswerStop to, Arrival arrival) {
-  // The steps after a puzzle's opening are those of the puzzle.
-  if (played_->attack) played_->position.moves = played_->attack->moves;
   classroom::AnswerPosition next = position();
+  // The steps after a puzzle's opening are those of the puzzle.
+  if (played_->attack) next.moves = played_->attack->moves;
   next.variant = to.variant;
   next.step = to.step;
   next.hint.reset();
@@ -159,12 +163,8 @@ lab::Resumable<> AnswerActivity::approach(Arrival arrival) {
   co_await timeline().run_until_in_parts(shown.time_us - 1);
   classroom::seek_step_end(timeline(), shown);
   if (played_->is_at_opening()) co_return enter(Phase::Ready);
-  played_->position.step = step_of(*played_);
-  // Already while its last step plays, because a reload goes to that step's end.
-  if (is_round() && scene_of(*played_, false) == RoundScene::Question && stop().variant != spec().usual)
-    played_->position.tried.insert(stop().variant);
-  played_->check_invariants();
-  arrival == Arrival::AtOnce ? arrive() : enter(Phase::Running);
+  if (arrival == Arrival::AtOnce) co_return arrive();
+  enter(Phase::Running);
 }
 
 void AnswerActivity::skip_to(std::size_t step) {
@@ -280,18 +280,20 @@ Card AnswerActivity::make_card() const {
   return card;
 }
 
-void AnswerActivity::show_step() {
-  if (played_) {
-    if (card_.position.variant != stop().variant) card_.steps_seen = 0;
-    card_.position = position();
-    card_.played_run = played_->spec;
-  }
-  card_.steps_seen = std::max(card_.steps_seen, step() + 1);
-  card_.acting =
+AnswerCard AnswerActivity::card_at_position() const {
+  AnswerCard card = card_;
+  card.position = position();
+  if (played_) card.played_run = played_->spec;
+  card.acting =
       scene() && phase() != Phase::Ready && phase() != Phase::Running ? target().rules : lab::SheetRules();
+  return card;
+}
+
+void AnswerActivity::show_step() {
+  card_.steps_seen = std::max(card_.steps_seen, step() + 1);
   if (is_round()) show_promise();
   Selection& selection = bench().selection();
-  selection.answer = std::make_shared<const AnswerCard>(card_);
+  selection.answer = std::make_shared<const AnswerCard>(card_at_position());
   selection.guide.moves.reset();
   if (scene() == RoundScene::AwaitsMove) {
     selection.guide.moves = played_->attack->next;
@@ -445,8 +447,7 @@ std::string AnswerActivity::link_to(const classroom::AnswerPosition& position) c
 
 std::string AnswerActivity::position_in_link() const {
   const std::string& result = card_.friends_result;
-  return link_to(played_ ? position() : card_.position) +
-         (result.empty() ? "" : "&result=" + base::query_encoded(result));
+  return link_to(position()) + (result.empty() ? "" : "&result=" + base::query_encoded(result));
 }
 
 // Somebody else has not solved the puzzle, seen a hint or tried an option.

@@ -90,9 +90,14 @@ class AnswerActivity final : public StepPlayer {
   void show_step() override;
   void watch_user() override;
 
+  // Until the run is ready, it is where the answer was opened.
+  const classroom::AnswerPosition& position() const { return played_ ? played_->position : card_.position; }
+  AnswerCard card_at_position() const;
+
   // The rest REQUIRES that the answer has a run.
-  const lab::AnswerRunSpec& spec() const { return *played_->spec; }
-  const classroom::AnswerPosition& position() const { return played_->position; }
+  // The only change of the position. `played`: its run, if that is not the open one.
+  void set_position(classroom::AnswerPosition to, std::optional<classroom::PlayedAnswer> played = {});
+  const lab::AnswerRunSpec& spec() const { return played_ ? *played_->spec : card_.spec(); }
   classroom::AnswerStop stop() const { return played_->stop(); }
   classroom::StepEnd target() const override { return played_->run.ends[stop().step]; }
   double longest_step_s() const override;
@@ -137,7 +142,7 @@ class AnswerActivity final : public StepPlayer {
 
   StudentWork& work_;
   const Host& host_;
-  AnswerCard card_;
+  AnswerCard card_;  // its position and its run are those with which the answer was opened
   std::optional<Opening> opening_;
   std::optional<classroom::PlayedAnswer> played_;
   bool is_unplayable_ = false;  // its first run

@@ -230,7 +230,9 @@ bool AnswerActivity::hint_in_round() {
   if (!scene() || !is_in_puzzle(*scene())) return false;
   if (is_open_board() && !position().off) return true;
   hints_seen_ = std::max(hints_seen_, position().hint ? *position().hint + 1 : 0);
-  played_->position.hint = std::min(hints_seen_++, is_open_board() ? 1 : played_->puzzle().hints.size());
+  classroom::AnswerPosition to = position();
+  to.hint = std::min(hints_seen_++, is_open_board() ? 1 : played_->puzzle().hints.size());
+  set_position(std::move(to));
   show_step();
   return true;
 }

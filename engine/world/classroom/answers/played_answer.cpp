@@ -64,6 +64,12 @@ lab::Moves PlayedAnswer::moves_so_far() const {
               (std::upper_bound(firsts.begin(), firsts.end(), stop().step) - firsts.begin())};
 }
 
+void PlayedAnswer::move_to(AnswerPosition to) {
+  position = std::move(to);
+  if (!is_at_opening()) position.step = stop().step;
+  check_invariants();
+}
+
 void PlayedAnswer::check_invariants() const {
   CHECK(position.variant < spec->variants.size(), "variant ", position.variant);
   CHECK(run.ends.size() == variant().steps.size() && stop().step < run.ends.size(), "step ", stop().step,

@@ -32,7 +32,12 @@ struct PlayedAnswer {
   std::optional<Attack> attack{};  // of the position's moves; at a puzzle's opening, it has none yet
   std::string rule_effect{};       // of `position.on`: see effect_of_rule()
 
-  AnswerStop stop() const { return {position.variant, position.step.value_or(0)}; }
+  // Goes to another position in the same run. REQUIRES: the invariants hold there.
+  void move_to(AnswerPosition to);
+
+  AnswerStop stop() const {
+    return {position.variant, position.step.value_or(first_stop(*spec, position.variant).step)};
+  }
   const lab::AnswerVariant& variant() const { return spec->variants[position.variant]; }
   bool is_at_opening() const {
     return spec->is_round() && position.variant == spec->usual && !position.step;
@@ -47,7 +52,7 @@ struct PlayedAnswer {
   const lab::BoardSwitch* switched_off() const;  // null if all rules are on
   lab::Moves moves_so_far() const;               // up to the position's step
 
-  // Ends the program if an invariant is broken. Call it after each change of `position`.
+  // Ends the program if an invariant is broken.
   void check_invariants() const;
 };
 
