@@ -231,6 +231,36 @@ TEST_SUITE("loading") {
     EXPECT_FALSE(is_called);
   }
 
+  TEST_CASE("a job that cancels its loader is not resumed, and nothing that waits for it is done") {
+    const FrameBudget frame{{}, 4};
+    RunLoader loader(frame, raft::kNoLimit);
+    int counted = 0;
+    loader.add([](RunLoader& own, int& events) -> lab::Resumable<> {
+      co_await count_to(6, events);
+      own.cancel();
+      co_await count_to(100, events);
+    }(loader, counted));
+    loader.add([](int& events) -> lab::Resumable<> { co_await count_to(200, events); }(counted));
+    loader.then([&] { counted = 300; });
+    while (loader.is_busy()) REQUIRE(loader.advance().ok());
+    EXPECT(counted == 8);
+  }
+
+  TEST_CASE("a call waits for the jobs that an earlier call has added") {
+    const FrameBudget frame{{}, 4};
+    RunLoader loader(frame, raft::kNoLimit);
+    int counted = 0;
+    int seen = 0;
+    const auto count = [](int number, int& events) -> lab::Resumable<> {
+      co_await count_to(number, events);
+    };
+    loader.add(count(10, counted));
+    loader.then([&] { loader.add(count(30, counted)); });
+    loader.then([&] { seen = counted; });
+    while (loader.is_busy()) REQUIRE(loader.advance().ok());
+    EXPECT(seen == 30);
+  }
+
   TEST_CASE("with a clock, a frame simulates for its time however slow the machine is") {
     for (const double event_s : {1e-7, 2e-6, 2e-5}) {
       int counted = 0;

@@ -16,7 +16,8 @@ namespace raftarium::viz {
 
 class Activity : public FrameFilter {
  public:
-  explicit Activity(Workbench& bench) : bench_(bench) {}
+  explicit Activity(Workbench& bench)
+      : bench_(bench), loader_(bench.frame_budget(), classroom::EventBudget::kMaxEvents) {}
 
   // The answer, lesson or exercise that is open. All fields are empty for other activities.
   struct Task {
@@ -86,7 +87,9 @@ class Activity : public FrameFilter {
   virtual void will_act(const sim::Command& /*command*/) {}  // it is allowed, and possible
   virtual void acted(const sim::Command& command, bool on_new_branch);
 
-  // True if time and the user's commands have to wait for the jobs of Workbench::loader().
+  // Its jobs may refer to the activity, because they end with it.
+  RunLoader& loader() { return loader_; }
+  // True if time and the user's commands have to wait for those jobs.
   virtual bool waits_for_loader() const { return false; }
   // Its jobs have spent the loader's budget, and were dropped.
   virtual void too_long(const std::string& /*refusal*/) {}
@@ -135,6 +138,7 @@ class Activity : public FrameFilter {
 
  private:
   Workbench& bench_;
+  RunLoader loader_;
 };
 
 }  // namespace raftarium::viz

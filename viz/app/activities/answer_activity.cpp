@@ -32,7 +32,7 @@ void AnswerActivity::begin() {
   bench().playback().set_speed(kAutoSpeed);
   presents_ = bench().selection().presenting;
   if (opening_) {
-    bench().loader().add(open_first_run());
+    loader().add(open_first_run());
     if (!played_ && !is_unplayable_) show_without_run();
     return;
   }
@@ -144,7 +144,7 @@ lab::Resumable<> AnswerActivity::play_to(classroom::AnswerPosition to, Arrival a
 }
 
 void AnswerActivity::go(classroom::AnswerPosition to, Arrival arrival) {
-  bench().loader().add(play_to(std::move(to), arrival));
+  loader().add(play_to(std::move(to), arrival));
 }
 
 void AnswerActivity::go(classroom::AnswerStop to, Arrival arrival) {

@@ -76,7 +76,7 @@ void AnswerActivity::go_to_moves(classroom::AnswerPosition to, lab::Moves moves,
   if (to.off == position().off) to.on.reset();
   to.moves = std::move(moves);
   to.step = to.first = std::nullopt;
-  bench().loader().add(play_moves(std::move(to), shown_from));
+  loader().add(play_moves(std::move(to), shown_from));
 }
 
 lab::Resumable<> AnswerActivity::play_moves(classroom::AnswerPosition to, std::size_t shown_from) {
@@ -112,7 +112,7 @@ lab::Resumable<> AnswerActivity::play_moves(classroom::AnswerPosition to, std::s
 
 void AnswerActivity::show_solution() {
   const bool is_due = scene() == RoundScene::AwaitsMove || scene() == RoundScene::FailedAttack;
-  if (is_due && (!is_open_board() || position().off)) bench().loader().add(play_solution());
+  if (is_due && (!is_open_board() || position().off)) loader().add(play_solution());
 }
 
 // A friend's attack may have been found against other rules.

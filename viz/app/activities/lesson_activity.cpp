@@ -104,7 +104,7 @@ void LessonActivity::begin_comparison() {
 void LessonActivity::skip_to(std::size_t step) {
   if (!bench().has_cluster()) return;
   skips_to_ = std::min(step, lesson_.steps.size() - 1);
-  bench().loader().add(play_steps_before(*skips_to_));
+  loader().add(play_steps_before(*skips_to_));
 }
 
 // Plays the lesson from the last step that opens a cluster. Going back in the present cluster would not do: everything
@@ -321,7 +321,7 @@ lab::Resumable<bool> LessonActivity::foresee(std::int64_t patience_us) {
   co_return run_.reached;
 }
 
-void LessonActivity::run_step() { bench().loader().add(act_and_run()); }
+void LessonActivity::run_step() { loader().add(act_and_run()); }
 
 lab::Resumable<> LessonActivity::act_and_run() {
   co_await do_acts();
@@ -453,7 +453,7 @@ void LessonActivity::watch_user() {
   if (std::exchange(has_acted_, false)) {
     if (has_strayed_ || !may_act || (phase() == Phase::Ready && here.time_us != since().time_us))
       return enter(Phase::Detour);
-    return bench().loader().add(follow_users_acts());
+    return loader().add(follow_users_acts());
   }
   if (!is_on_course()) enter(Phase::Detour);
 }

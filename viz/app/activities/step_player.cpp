@@ -75,7 +75,7 @@ void StepPlayer::begin_picture(double /*real_s*/) {
   if (target().time_us <= timeline().now_us()) return play(timeline().now_us());
   Playback& playback = bench().playback();
   if (playback.lacks_aim(target().time_us))
-    bench().loader().add(
+    loader().add(
         playback.aim_in_parts(timeline().copy(), target().time_us, longest_step_s(), shortest_step_s()));
 }
 

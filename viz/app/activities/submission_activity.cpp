@@ -21,7 +21,7 @@ void SubmissionActivity::begin() {
   });
   if (all.empty()) bench().load(kNewClusterName, new_cluster());
   choose(recorded == all.end() ? 0 : static_cast<std::size_t>(recorded - all.begin()));
-  bench().loader().add(judge_all());
+  loader().add(judge_all());
 }
 
 lab::Resumable<> SubmissionActivity::judge_all() {

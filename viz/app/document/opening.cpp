@@ -7,7 +7,10 @@
 
 namespace raftarium::viz {
 
-lab::Resumable<> Opening::keep_result(lab::Resumable<base::Status> job) { result_ = co_await job; }
+lab::Resumable<> Opening::keep_result(lab::Resumable<base::Status> job) {
+  result_ = co_await job;
+  if (!result_) loader_.cancel();
+}
 
 base::Status Opening::begin(lab::Resumable<base::Status> job) {
   cancel();
@@ -17,25 +20,14 @@ base::Status Opening::begin(lab::Resumable<base::Status> job) {
   return result_;
 }
 
-void Opening::then(std::function<void()> call) {
-  if (!is_busy()) return call();
-  afterwards_.push_back(std::move(call));
-}
-
-// The calls come after the job and not as a part of it, because they may begin another one.
 void Opening::advance(double real_s) {
   waited_s_ += real_s;
   static_cast<void>(loader_.advance());  // it has no budget
-  if (is_busy()) return;
-  const std::vector<std::function<void()>> calls = std::exchange(afterwards_, {});
-  if (!result_) return;
-  for (const std::function<void()>& call : calls) then(call);
 }
 
 void Opening::cancel() {
   if (!is_busy()) return;
   loader_.cancel();
-  afterwards_.clear();
   result_ = base::Error{"Cancelled. “" + title_ + "” was not opened."};
 }
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
-#include <vector>
+#include <utility>
 
 #include "viz/app/document/run_loader.h"
 #include "viz/screen/full_screen_view.h"
@@ -21,7 +21,7 @@ class Opening : public FullScreenView {
   base::Status begin(lab::Resumable<base::Status> job);
   bool is_busy() const { return loader_.is_busy(); }
   // Calls it when the job has succeeded, or at once if it is done.
-  void then(std::function<void()> call);
+  void then(std::function<void()> call) { loader_.then(std::move(call)); }
   // Does the next part.
   void advance(double real_s);
   void cancel();
@@ -42,7 +42,6 @@ class Opening : public FullScreenView {
 
   RunLoader loader_;
   base::Status result_;
-  std::vector<std::function<void()>> afterwards_;
   double waited_s_ = 0;
   std::string title_;  // of the scenario
   sim::TimeUs done_us_ = 0;

@@ -3,14 +3,6 @@
 #include <utility>
 
 namespace raftarium::viz {
-namespace {
-
-lab::Resumable<> job_that_calls(std::function<void()> call) {
-  call();
-  co_return;
-}
-
-}  // namespace
 
 std::uint64_t FrameBudget::spend(base::FunctionRef<bool(std::int64_t&)> advance, bool is_first) const {
   constexpr std::int64_t kFirstSlice = 5000;
@@ -34,9 +26,9 @@ void RunLoader::add(lab::Resumable<> job) {
 }
 
 void RunLoader::then(std::function<void()> call, const char* otherwise) {
-  if (jobs_.empty()) return call();
+  if (!is_busy()) return call();
   if (*otherwise != 0) otherwise_ = otherwise;
-  add(job_that_calls(std::move(call)));
+  calls_.push_back(std::move(call));
 }
 
 base::Status RunLoader::advance() {
@@ -47,21 +39,26 @@ base::Status RunLoader::advance() {
   is_running_ = true;
   budget_.spend(frame_.spend([&](std::int64_t& left) { return advance_jobs(left); }, budget_.spent() == 0));
   is_running_ = false;
+  if (std::exchange(is_cancelled_, false)) cancel();
+  if (is_busy()) return {};
+  for (std::function<void()>& call : std::exchange(calls_, {})) then(std::move(call));
   return {};
 }
 
 bool RunLoader::advance_jobs(std::int64_t& left) {
-  while (!jobs_.empty() && jobs_.front().advance(left)) {
+  while (!jobs_.empty() && !is_cancelled_ && jobs_.front().advance(left)) {
     jobs_.pop_front();
     for (; !added_.empty(); added_.pop_back()) jobs_.push_front(std::move(added_.back()));
   }
-  return jobs_.empty();
+  return jobs_.empty() || is_cancelled_;
 }
 
 void RunLoader::cancel() {
+  is_cancelled_ = is_running_;
   if (is_running_) return;
   jobs_.clear();
   added_.clear();
+  calls_.clear();
 }
 
 }  // namespace raftarium::viz

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <vector>
 
 #include "base/function_ref.h"
 #include "base/result.h"
@@ -33,10 +34,11 @@ class RunLoader {
   // Jobs are done in order. One that is added by a job comes directly after that.
   void add(lab::Resumable<> job);
   // Calls it when the jobs are done, or at once if there are none. If they are dropped, dropped() says `otherwise`.
+  // A call is no job, so it may add jobs, or end the loader's owner.
   void then(std::function<void()> call, const char* otherwise = "");
   // Does the next part. The error says that the budget is spent, and that all jobs were dropped.
   base::Status advance();
-  // Has no effect within a job.
+  // Drops the jobs and the calls. A job that is running goes on only until it pauses.
   void cancel();
   const char* dropped() const { return otherwise_; }
   // Whether work is left for a later frame.
@@ -49,8 +51,10 @@ class RunLoader {
   std::uint64_t max_events_;
   std::deque<lab::Resumable<>> jobs_;
   std::deque<lab::Resumable<>> added_;  // by the job that is running
+  std::vector<std::function<void()>> calls_;
   const char* otherwise_ = "";
   bool is_running_ = false;
+  bool is_cancelled_ = false;      // while a job is running
   classroom::EventBudget budget_;  // since it was last idle
 };
 

@@ -275,7 +275,7 @@ void Workbench::begin(std::unique_ptr<Activity> activity) {
     set_notes({.table = notes_.table});  // a task's question may have a cluster of its own
   }
   if (is_loading()) notices_.end_progress();
-  loader_.cancel();
+  loader().cancel();
   activity_->end();
   show(std::nullopt);
   ended_.push_back(std::exchange(activity_, std::move(activity)));
@@ -285,7 +285,9 @@ void Workbench::begin(std::unique_ptr<Activity> activity) {
 
 void Workbench::begin_free_play() { begin(std::make_unique<FreePlay>(*this)); }
 
-bool Workbench::is_loading() const { return loader_.is_busy() && activity_->waits_for_loader(); }
+RunLoader& Workbench::loader() const { return activity_->loader(); }
+
+bool Workbench::is_loading() const { return loader().is_busy() && activity_->waits_for_loader(); }
 
 bool Workbench::is_led() const { return activity_->task().kind != Activity::Task::Kind::None; }
 
@@ -391,8 +393,8 @@ void Workbench::continue_loading() {
   if (is_loading()) notices_.end_progress();
   const std::string said = chrome_.notice;
   const bool is_bad = chrome_.notice_is_bad;
-  if (const base::Status done = loader_.advance(); !done) {
-    const std::string dropped = loader_.dropped();
+  if (const base::Status done = loader().advance(); !done) {
+    const std::string dropped = loader().dropped();
     activity_->too_long(done.error().message);
     if (!dropped.empty()) say(dropped + ' ' + chrome_.notice, true);
   }
@@ -464,7 +466,7 @@ void Workbench::let_time_pass(double real_s) {
 void Workbench::advance(double real_s, bool has_dialog) {
   ended_.clear();
   if (!has_cluster()) return;
-  if (loader_.is_busy() && !(has_dialog && is_loading())) continue_loading();
+  if (loader().is_busy() && !(has_dialog && is_loading())) continue_loading();
   if (is_about_runs(view()) && !is_loading()) activity_->begin_picture(real_s);
   if (is_loading()) {
     if (has_dialog) notices_.end_progress();

@@ -124,9 +124,8 @@ class Workbench {
   bool is_exercising() const;
   Navigator& navigator() const { return *navigator_; }  // REQUIRES: it has been set.
   void set_navigator(Navigator& navigator) { navigator_ = &navigator; }
-  // Its jobs end with the activity.
-  RunLoader& loader() { return loader_; }
-  bool is_loading() const;  // and the activity waits for that
+  RunLoader& loader() const;  // of the activity
+  bool is_loading() const;    // and the activity waits for that
   // Shows a card with a new id; nullopt removes the present one.
   void show(std::optional<Card> card);
 
@@ -168,10 +167,9 @@ class Workbench {
   ClusterScreen screen_{source_, chrome_};
   Notices notices_{chrome_, screen_.selection(), pacer_};
   Navigator* navigator_ = nullptr;
+  FrameBudget frame_budget_;
   std::unique_ptr<Activity> activity_;            // never null
   std::vector<std::unique_ptr<Activity>> ended_;  // since the last picture; their functions may still run
-  FrameBudget frame_budget_;
-  RunLoader loader_{frame_budget_, classroom::EventBudget::kMaxEvents};
   Opening opening_{frame_budget_};
   std::optional<SideBySide> runs_;
   bool is_copy_ = false;  // B is A's own branch
