@@ -3,6 +3,8 @@
 #include "lab/timeline/moments.h"
 
 #include <string>
+#include <tuple>
+#include <vector>
 
 #include "lab/scenario/link.h"
 #include "lab/timeline/play.h"
@@ -199,6 +201,84 @@ TEST_CASE("a moment's text is outdated by an earlier action or an edit, unless i
   edited.actions.front().at_us = 100'000;
   timeline.revise(edited, "earlier");
   EXPECT(outdated() == "Before");
+}
+
+std::vector<std::tuple<std::size_t, sim::TimeUs, std::uint64_t>> places_in(const Timeline& timeline) {
+  std::vector<std::tuple<std::size_t, sim::TimeUs, std::uint64_t>> places;
+  for (const MomentPlace& place : timeline.moments())
+    places.emplace_back(place.number, place.time_us, place.event);
+  return places;
+}
+
+TEST_CASE(
+    "edited moments have the places that a replay gives them, also after a seek, on a branch and after Undo") {
+  const std::string crash = R"({"when": {"crashed": {}}, "name": "Crash", "say": "Down."})";
+  const std::string soon = R"({"at_ms": 900, "name": "New", "say": "Now."})";
+  const std::string before = std::string(kThree) + "," + crash;
+  const auto play = [](Timeline& timeline) {
+    timeline.seek_time(2'000'000);
+    timeline.seek_time(1'000'000);
+    REQUIRE(timeline.act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(1)}).ok());
+    timeline.seek_time(1'500'000);
+  };
+  for (const std::string& after :
+       {soon + "," + before, crash, std::string(), crash + "," + crash + "," + kThree,
+        std::string(
+            R"({"when": {"leader_elected": {}}, "after_ms": 7, "name": "Other delay", "say": "So."})")}) {
+    CAPTURE(after);
+    Timeline edited(with_moments(before));
+    Timeline replayed(with_moments(after));
+    play(edited);
+    play(replayed);
+    const TimelineState state = edited.state();
+    const auto old_places = places_in(edited);
+    edited.annotate("T", "", replayed.scenario().moments);
+    for (const BranchId branch : {1U, 0U, 1U}) {
+      for (Timeline* timeline : {&edited, &replayed}) timeline->switch_branch(branch);
+      EXPECT(places_in(edited) == places_in(replayed));
+      for (const sim::TimeUs time_us : {1'000, 1'200'000, 2'500'000}) {
+        for (Timeline* timeline : {&edited, &replayed}) timeline->seek_time(time_us);
+        EXPECT(edited.digest() == replayed.digest());
+        EXPECT(edited.run().moments().places().size() == replayed.run().moments().places().size());
+        EXPECT(places_in(edited) == places_in(replayed));
+      }
+    }
+    edited.revert(state).finish();
+    EXPECT(places_in(edited) == old_places);
+  }
+}
+
+TEST_CASE("a new moment at a time leaves what was recorded in place") {
+  Timeline timeline(with_moments(kThree));
+  timeline.seek_time(2'000'000);
+  const Timeline before = timeline.copy();
+  std::vector<NamedMoment> moments = timeline.scenario().moments;
+  moments.push_back({1'000'000, std::nullopt, "New", "Now."});
+  timeline.annotate("T", "", moments);
+  EXPECT(timeline.moments().size() == 4);
+  EXPECT(&timeline.story(SIZE_MAX)[0] == &before.story(SIZE_MAX)[0]);
+}
+
+TEST_CASE("a rewound timeline has no future, and goes on like a new one") {
+  const Scenario scenario = with_moments(kThree, R"({"at_ms": 900, "do": "crash", "node": "leader"})");
+  for (const sim::TimeUs end_us : {3'000'000, 200'000'000}) {
+    Timeline played(scenario);
+    played.seek_time(end_us);
+    for (const sim::TimeUs time_us : {sim::TimeUs{0}, sim::TimeUs{900'000}, end_us - 50'000}) {
+      CAPTURE(time_us);
+      Timeline rewound = played.rewound(time_us);
+      Timeline fresh(scenario);
+      EXPECT(rewound.now_us() <= time_us);
+      if (time_us > 900'000) EXPECT(rewound.now_us() > time_us / 2);
+      for (Timeline* timeline : {&rewound, &fresh}) timeline->seek_time(time_us);
+      EXPECT(rewound.plays_original());
+      EXPECT(rewound.digest() == fresh.digest());
+      EXPECT(rewound.branches() == fresh.branches());
+      EXPECT(rewound.story(SIZE_MAX).size() == fresh.story(SIZE_MAX).size());
+      EXPECT(rewound.messages(100).size() == fresh.messages(100).size());
+      EXPECT(places_in(rewound) == places_in(fresh));
+    }
+  }
 }
 
 constexpr const char* kWarned = "The run was changed, so this may no longer be true: ";

@@ -113,7 +113,8 @@ void AnswerActivity::set_position(classroom::AnswerPosition to,
 // Also takes back what the user has done.
 lab::Resumable<> AnswerActivity::open_run(classroom::PlayedAnswer played, Arrival arrival,
                                           bool adds_moves) {
-  lab::Timeline cluster = adds_moves ? timeline().copy() : lab::Timeline(played.run.scenario);
+  const sim::TimeUs shown_us = first_shown(played, arrival == Arrival::AtOnce).time_us;
+  lab::Timeline cluster = adds_moves ? timeline().copy() : played.run.before(shown_us);
   const std::vector<lab::Action>& actions = played.run.scenario.actions;
   for (std::size_t i = adds_moves ? played_->run.scenario.actions.size() : actions.size();
        i < actions.size(); ++i) {
@@ -122,7 +123,7 @@ lab::Resumable<> AnswerActivity::open_run(classroom::PlayedAnswer played, Arriva
     if (cluster.now_us() < actions[i].at_us) cluster.seek_place(actions[i].at_us, sim::Place{});
     static_cast<void>(cluster.act(actions[i].command));  // the board has taken it
   }
-  co_await cluster.run_until_in_parts(first_shown(played, arrival == Arrival::AtOnce).time_us - 1);
+  co_await cluster.run_until_in_parts(shown_us - 1);
   classroom::AnswerPosition to = played.position;
   // The card says that a win from here earns the point.
   if (played.attack && played.attack->moves.empty() && work_.stake_in(card_) == StudentWork::Stake::Open)

@@ -70,7 +70,7 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number, EventBu
   std::vector<std::string> of_steps;
   const lab::Timeline timeline = check_steps(variant, *run, of_steps);
   for (const std::string& problem : of_steps) report(problem);
-  budget.spend(run->events / 2);
+  budget.spend(run->events);
   const lab::AnswerRunSpec& spec = *answer.run;
   if (number == spec.usual && !spec.is_round()) {
     if (variant.harms) return;

@@ -39,25 +39,27 @@ base::Result<lab::Scenario> opened_scenario(const std::string& name) {
 }
 
 // Returns false if the step does not end by `until_us`.
-lab::Resumable<bool> play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs until_us,
-                                      lab::EventCounter& events, lab::SheetRules& rules) {
+lab::Resumable<bool> play_answer_step(lab::Timeline& timeline, const lab::AnswerStep& step,
+                                      sim::TimeUs until_us, lab::EventCounter& events,
+                                      lab::SheetRules& rules) {
   const auto is_wanted = [&](const lab::TimedDecision& each) {
     const raft::Decision& decision = each.decision;
     return !decision.ruling && decision.node == step.server &&
            lab::rule_text(decision.rule).name == step.rule &&
            decision.taken == step.taken.value_or(decision.taken);
   };
-  while (events.total() < lab::kMaxAnswerWorldSteps && run.has_due(until_us, {})) {
+  while (events.total() < lab::kMaxAnswerWorldSteps &&
+         timeline.run().has_due(until_us, timeline.journal())) {
     lab::DecisionLog log;
-    log.observe_step(run, run.world(), [&] { run.step(); });
-    co_yield events.count(run.world());
+    timeline.step(&log);
+    co_yield events.count(timeline.world());
     rules = {};
     for (const lab::TimedDecision& each : log.decisions) {
       if (step.server == raft::kNone || is_wanted(each)) rules.add(each.decision);
     }
     if ((step.server == raft::kNone ||
          std::any_of(log.decisions.begin(), log.decisions.end(), is_wanted)) &&
-        (!step.until || step.until->holds(run.world())))
+        (!step.until || step.until->holds(timeline.world())))
       co_return true;
   }
   co_return false;
@@ -125,18 +127,14 @@ void seek_step_end(lab::Timeline& timeline, const StepEnd& end) {
   if (end.event) timeline.seek_event(*end.event);
 }
 
+lab::Timeline AnswerRun::before(sim::TimeUs time_us) const {
+  return played != nullptr ? played->rewound(time_us) : lab::Timeline(scenario);
+}
+
 lab::Timeline AnswerRun::at_step(std::size_t step) const {
   lab::Timeline timeline(scenario);
   seek_step_end(timeline, ends.at(step));
   return timeline;
-}
-
-lab::Resumable<> skip_in_parts(lab::Run& run, sim::TimeUs time_us, lab::EventCounter& events) {
-  while (events.total() < lab::kMaxAnswerWorldSteps && run.has_due(time_us, {})) {
-    run.step();
-    co_yield events.count(run.world());
-  }
-  if (events.total() < lab::kMaxAnswerWorldSteps) run.run_until(time_us, {});
 }
 
 base::Result<lab::Scenario> given_scenario(const lab::Answer& answer, const lab::AnswerVariant& variant) {
@@ -172,18 +170,18 @@ lab::Resumable<base::Result<AnswerRun>> run_in_parts(const lab::Answer& answer,
   auto scenario = scenario_of_answer(answer, variant);
   if (!scenario) co_return scenario.error();
   AnswerRun shown{std::move(*scenario), variant.from_us};
-  lab::Run run(std::make_shared<const lab::Scenario>(shown.scenario));
-  lab::Timeline timeline(shown.scenario);  // only a timeline keeps track of the places within an instant
-  run.stop_telling();
-  const sim::World& world = run.world();
+  lab::Timeline timeline(shown.scenario);
+  const sim::World& world = timeline.world();
   lab::EventCounter events(world);
-  co_await skip_in_parts(run, shown.from_us, events);
+  const bool has_begun =
+      co_await skip_in_parts(timeline, timeline.run(), timeline.journal(), shown.from_us, events);
+  if (has_begun) timeline.run_until(shown.from_us);
   const sim::TimeUs until_us = std::min(shown.scenario.duration_us, lab::kMaxAnswerUs);
   for (const lab::AnswerStep& step : variant.steps) {
     const std::size_t number = shown.ends.size() + 1;
     if (!step.rule.empty() && !lab::rule_named(step.rule)) co_return unknown_rule(step.rule);
     lab::SheetRules rules;
-    const bool has_ended = co_await play_answer_step(run, step, until_us, events, rules);
+    const bool has_ended = co_await play_answer_step(timeline, step, until_us, events, rules);
     if (!has_ended) co_return endless_step(step, number, world, until_us, events);
     for (const lab::StepPoint& point : step.points) {
       if (const std::uint64_t server = std::max(point.server, point.to).value();
@@ -193,14 +191,14 @@ lab::Resumable<base::Result<AnswerRun>> run_in_parts(const lab::Answer& answer,
     }
     StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us(), std::nullopt, rules});
     if (!world.events().empty()) end.event = world.moments();
-    if (!end.event) run.run_until(end.time_us, {});
-    co_await timeline.run_until_in_parts(end.time_us - 1);
-    seek_step_end(timeline, end);
+    if (!end.event) timeline.run_until(end.time_us);
     shown.scenario.moments.push_back(
         {end.time_us, std::nullopt, base::text("Step ", number), step.says,
-         end.event ? std::optional(timeline.world().places().current(end.time_us)) : std::nullopt});
+         end.event ? std::optional(world.places().current(end.time_us)) : std::nullopt});
   }
-  shown.events = 2 * events.total();
+  shown.events = events.total();
+  timeline.annotate(shown.scenario.title, shown.scenario.description, shown.scenario.moments);
+  shown.played = std::make_shared<const lab::Timeline>(std::move(timeline));
   co_return std::move(shown);
 }
 

@@ -2,6 +2,7 @@
 // Turns the runs of an answer into ordinary scenarios, which the screen and the figures play like any other.
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,15 +24,28 @@ struct StepEnd {
 };
 // It has little to do once the timeline is at the microsecond before that end.
 void seek_step_end(lab::Timeline& timeline, const StepEnd& end);
-// Run::run_until(), but it gives up when `events` has counted lab::kMaxAnswerWorldSteps.
-lab::Resumable<> skip_in_parts(lab::Run& run, sim::TimeUs time_us, lab::EventCounter& events);
+// Takes the steps of a Run or a Timeline that are due by `time_us`. Returns false if it gives up, because `events` has
+// counted lab::kMaxAnswerWorldSteps. `run`: the one that `stepped` is or has.
+template <class Stepped>
+lab::Resumable<bool> skip_in_parts(Stepped& stepped, const lab::Run& run, const lab::Journal& journal,
+                                   sim::TimeUs time_us, lab::EventCounter& events) {
+  while (events.total() < lab::kMaxAnswerWorldSteps && run.has_due(time_us, journal)) {
+    stepped.step();
+    co_yield events.count(run.world());
+  }
+  co_return events.total() < lab::kMaxAnswerWorldSteps;
+}
 
 struct AnswerRun {
   lab::Scenario scenario;  // its named moments are the steps
   sim::TimeUs from_us = 0;
   std::vector<StepEnd> ends{};
   std::uint64_t events = 0;  // that were simulated to find the ends
+  std::shared_ptr<const lab::Timeline>
+      played{};  // on which they were found. Reset it if `scenario` changes.
 
+  // A timeline that has not reached this time. It begins with as much of `played` as it can.
+  lab::Timeline before(sim::TimeUs time_us) const;
   lab::Timeline at_step(std::size_t step) const;  // counted from 0
 };
 base::Error unknown_rule(const std::string& name);

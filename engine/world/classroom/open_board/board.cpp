@@ -30,7 +30,9 @@ Board::Board(const lab::Puzzle& puzzle, const lab::Scenario& scenario)
 lab::Resumable<Board> Board::set_up(const lab::Puzzle& puzzle, const lab::Scenario& scenario,
                                     sim::TimeUs at_us) {
   Board board(puzzle, scenario);
-  co_await skip_in_parts(board.run_, at_us, board.events_);
+  const lab::Journal no_actions;
+  const bool has_begun = co_await skip_in_parts(board.run_, board.run_, no_actions, at_us, board.events_);
+  if (has_begun) board.run_.run_until(at_us, no_actions);
   co_return std::move(board);
 }
 

@@ -42,6 +42,7 @@ lab::Resumable<base::Result<Position>> position_of(const lab::Answer& answer,
   keep_actions_until(*position.variant.scenario, position.at_us());
   keep_actions_until(position.run.scenario, position.at_us());
   position.run.scenario.moments.clear();
+  position.run.played = nullptr;
   co_return std::move(position);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
+#include <map>
 #include <tuple>
 #include <utility>
 
@@ -27,6 +28,13 @@ std::uint64_t parting_step(const Branch& a, const Branch& b) {
   return step;
 }
 
+Branch cut_at(const Branch& branch, const Run& checkpoint) {
+  const sim::World& world = checkpoint.world();
+  Branch past = past_of(branch, {world.steps(), world.now_us(), {}}, world.moments());
+  past.moments = checkpoint.moments();
+  return past;
+}
+
 }  // namespace
 
 Branch new_branch(std::shared_ptr<const Scenario> scenario) {
@@ -35,7 +43,7 @@ Branch new_branch(std::shared_ptr<const Scenario> scenario) {
   branch.inherited = branch.journal.size();
   branch.spacing = kFirstSpacing;
   branch.checkpoints.push_back(std::make_shared<const Run>(scenario));
-  branch.moments = branch.checkpoints.front()->moments().places();
+  branch.moments = branch.checkpoints.front()->moments();
   branch.scenario = std::move(scenario);
   return branch;
 }
@@ -52,6 +60,7 @@ Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t mome
   Branch child;
   child.scenario = parent.scenario;
   child.edition = parent.edition;
+  child.moments = parent.checkpoints.front()->moments();  // until its first step is recorded
   child.actions = parent.actions.until(item.step);
   for (const LeaderChange& change : parent.leaders) {
     if (change.event <= moments_before) child.leaders.push_back(change);
@@ -108,16 +117,48 @@ Branch filled_in(Branch outline, const BranchTree& tree) {
   };
   for (const Branch& other : tree.branches) consider(other);
   consider(tree.undone);
-  Branch branch = source == nullptr
-                      ? new_branch(outline.scenario)
-                      : past_of(*source, {start->world().steps(), start->world().now_us(), {}},
-                                start->world().moments());
-  if (source != nullptr) branch.moments = start->moments().places();
+  Branch branch = source == nullptr ? new_branch(outline.scenario) : cut_at(*source, *start);
   branch.view = outline.view;
   branch.fork = outline.fork;
   branch.inherited = outline.inherited;
   branch.journal = std::move(outline.journal);
   return branch;
+}
+
+std::shared_ptr<BranchTree> tree_before(const Branch& branch, sim::TimeUs time_us) {
+  const Run& start = *last_checkpoint(branch, [&](const sim::World& w) { return w.now_us() < time_us; });
+  const sim::World& world = start.world();
+  const bool may_have_forgotten = world.steps() <= kMinSharedSteps && branch.end_step > kMinSharedSteps;
+  Branch past = may_have_forgotten ? new_branch(branch.scenario) : cut_at(branch, start);
+  const sim::World& end = may_have_forgotten ? past.checkpoints.front()->world() : world;
+  past.view = {.end_us = end.now_us(), .end_event = end.moments(), .name = "main"};
+  past.fork = {};
+  past.journal = branch.journal;
+  past.inherited = past.journal.size();
+  return std::make_shared<BranchTree>(BranchTree{branch.scenario, {std::move(past)}, {}});
+}
+
+void replace_texts(BranchTree& tree, const std::shared_ptr<const Scenario>& old,
+                   const std::shared_ptr<const Scenario>& edited) {
+  std::map<Checkpoint, Checkpoint> copies;  // so that branches go on sharing them
+  for (Branch& branch : tree.branches) {
+    if (branch.scenario != old) continue;
+    set_aside(branch, tree);
+    branch.scenario = edited;
+    branch.moments = *branch.moments.edited(edited);
+    ++branch.edition;
+    for (std::vector<Checkpoint>* checkpoints : {&branch.checkpoints, &branch.recent}) {
+      for (Checkpoint& checkpoint : *checkpoints) {
+        Checkpoint& copy = copies[checkpoint];
+        if (copy == nullptr) {
+          Run run = *checkpoint;
+          run.set_moments(*run.moments().edited(edited));
+          copy = std::make_shared<const Run>(std::move(run));
+        }
+        checkpoint = copy;
+      }
+    }
+  }
 }
 
 void set_aside(Branch branch, BranchTree& tree) {

@@ -30,7 +30,7 @@ struct Branch {
   std::uint64_t spacing = 0;            // steps between checkpoints
   std::vector<Checkpoint> recent;  // of a long branch: just before its last actions, and before its end
   Records<Mark> marks;
-  std::vector<MomentPlace> moments;
+  Moments moments;  // at its end
   Records<StoryLine> story;
   std::size_t story_forgotten = 0;  // lines dropped from the start of the story
   MessageTrace messages;
@@ -75,6 +75,12 @@ Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t mome
 std::shared_ptr<const Branch> outline_of(const Branch& branch);
 // Makes a branch from an outline. It is simulated as far as it shares a checkpoint with another branch of the tree.
 Branch filled_in(Branch outline, const BranchTree& tree);
+// A tree with only this branch, up to its last checkpoint before that time. Its scenario is the original.
+std::shared_ptr<BranchTree> tree_before(const Branch& branch, sim::TimeUs time_us);
+// Gives `edited` to the branches that play `old`, with all that they have simulated. REQUIRES: the scenarios play the
+// same events, and Moments::edited() accepts the change.
+void replace_texts(BranchTree& tree, const std::shared_ptr<const Scenario>& old,
+                   const std::shared_ptr<const Scenario>& edited);
 // Moves the branch to BranchTree::undone, unless that has all of it.
 void set_aside(Branch branch, BranchTree& tree);
 bool plays_the_same(const Branch& a, const Branch& b);

@@ -16,7 +16,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "lab/telling/narration.h"
@@ -49,10 +51,15 @@ struct MomentPlace {
 // Follows one run. It is a value that is copied with the run.
 class Moments {
  public:
-  explicit Moments(const std::vector<NamedMoment>& moments);
+  Moments() = default;
+  explicit Moments(std::shared_ptr<const Scenario> scenario);
 
-  // Call this after each step of the run, always with the same moments.
-  void look(const std::vector<NamedMoment>& moments, const sim::World& world);
+  // Call this after each step of the run.
+  void look(const sim::World& world);
+  // The same run with the moments of another scenario. Returns nullopt if one of them has a new trigger or delay,
+  // which only a replay can find.
+  std::optional<Moments> edited(std::shared_ptr<const Scenario> scenario) const;
+  const NamedMoment& named(std::size_t number) const;
   // The moments whose position is known, in order: all that have a time, and those whose trigger has fired.
   const std::vector<MomentPlace>& places() const { return places_; }
   // The value of Instant::ahead at `time_us`.
@@ -74,6 +81,7 @@ class Moments {
   };
   void put(const MomentPlace& place);
 
+  std::shared_ptr<const Scenario> scenario_;
   std::vector<Waiting> waiting_;
   std::vector<MomentPlace> places_;
 };
@@ -83,14 +91,14 @@ class MomentTeller {
  public:
   using Tell = std::function<void(const StoryLine&)>;
   // Call this before telling the lines of a step at `now`: tells the moments before that step.
-  void tell_before(const Instant& now, const Scenario& scenario, const Moments& moments, const Tell& tell);
+  void tell_before(const Instant& now, const Moments& moments, const Tell& tell);
   // Tells the remaining moments at the end of the story.
-  void tell_rest(const Instant& now, const Scenario& scenario, const Moments& moments, const Tell& tell);
+  void tell_rest(const Instant& now, const Moments& moments, const Tell& tell);
 
  private:
-  void tell_once(const MomentPlace& place, const Scenario& scenario, const Tell& tell);
+  void tell_once(const MomentPlace& place, const Moments& moments, const Tell& tell);
 
-  std::vector<bool> told_;  // by number
+  std::set<std::size_t> told_;  // their numbers
 };
 
 }  // namespace raftarium::lab

@@ -50,7 +50,7 @@ Run::Run(std::shared_ptr<const Scenario> scenario, sim::World world)
       world_(std::move(world)),
       triggers_(*scenario_),
       tracker_(*scenario_),
-      moments_(scenario_->moments) {
+      moments_(scenario_) {
   world_.track_places(true);
   std::uint32_t number = 0;
   for (const Action& action : scenario_->actions) {
@@ -140,7 +140,7 @@ void Run::look(bool is_by_hand) {
   before_moment_.swap(since_moment_);
   waited_ = waits_.look(world_, memory_);
   pull_triggers();
-  moments_.look(scenario_->moments, world_);
+  moments_.look(world_);
 }
 
 void Run::pass_time(sim::TimeUs time_us) {
@@ -149,23 +149,23 @@ void Run::pass_time(sim::TimeUs time_us) {
 
 void Run::tell_step(MomentTeller& teller, const MomentTeller::Tell& tell) const {
   for (const StoryLine& line : before_moment_) {
-    teller.tell_before({line.time_us, world_.moments(), UINT32_MAX}, *scenario_, moments_, tell);
+    teller.tell_before({line.time_us, world_.moments(), UINT32_MAX}, moments_, tell);
     tell(line);
   }
   Instant now = instant();
   now.ahead = moments_.ahead(now.time_us, [&](const sim::Place& place) {
     return !world_.places().has_passed(now.time_us, place);
   });
-  teller.tell_before(now, *scenario_, moments_, tell);
+  teller.tell_before(now, moments_, tell);
   for (const StoryLine& line : story()) tell(line);
 }
 
 void Run::tell_end(MomentTeller& teller, const MomentTeller::Tell& tell) const {
   for (const StoryLine& line : since_moment_) {
-    teller.tell_before({line.time_us, world_.moments() + 1}, *scenario_, moments_, tell);
+    teller.tell_before({line.time_us, world_.moments() + 1}, moments_, tell);
     tell(line);
   }
-  teller.tell_rest(instant(), *scenario_, moments_, tell);
+  teller.tell_rest(instant(), moments_, tell);
 }
 
 std::vector<StoryLine> Run::story() const {

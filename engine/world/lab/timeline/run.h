@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "lab/scenario/scenario.h"
@@ -88,6 +89,7 @@ class Run {
   std::vector<ActionOutcome> undone() const { return tracker_.undone(world_, triggers_); }
   // When the run reaches the scenario's named moments.
   const Moments& moments() const { return moments_; }
+  void set_moments(Moments moments) { moments_ = std::move(moments); }  // from Moments::edited()
   Instant instant() const { return {world_.now_us(), world_.moments()}; }
   // REQUIRES: nothing is due before that time.
   void advance_to(sim::TimeUs time_us) {

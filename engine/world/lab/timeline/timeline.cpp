@@ -28,6 +28,12 @@ Timeline Timeline::copy() const {
   return Timeline(std::move(copied));
 }
 
+Timeline Timeline::rewound(sim::TimeUs time_us) const {
+  auto past = std::make_shared<Impl>(tree_before(impl_->here(), time_us), 0);
+  past->load([](const sim::World&) { return true; });
+  return Timeline(std::move(past));
+}
+
 Timeline Timeline::cursor(BranchId branch) const {
   return Timeline(std::make_shared<Impl>(impl_->tree, branch));
 }
@@ -113,12 +119,13 @@ void Timeline::annotate(std::string title, std::string description, std::vector<
   for (const NamedMoment& moment : changed->moments) {
     if (!moment.when) changed->duration_us = std::max(changed->duration_us, moment.at_us);
   }
-  const bool has_same_moments = to_json(*changed, false) == to_json(*old, false);
   changed->title = std::move(title);
   changed->description = std::move(description);
-  if (has_same_moments) {
-    // Runs do not read the other texts.
-    for (Branch& b : i.branches) b.scenario = b.scenario == old ? changed : b.scenario;
+  if (i.edition != i.here().edition) i.catch_up();
+  if (auto edited = i.run.moments().edited(changed)) {
+    replace_texts(*i.tree, old, changed);
+    i.run.set_moments(std::move(*edited));
+    i.edition = i.here().edition;
     return;
   }
   const BranchId current = i.branch;
@@ -202,6 +209,7 @@ bool Timeline::is_at_event() const {
 const Run& Timeline::run() const { return impl_->run; }
 const Journal& Timeline::journal() const { return impl_->here().journal; }
 
+void Timeline::step(DecisionLog* log) { impl_->advance_one(log); }
 void Timeline::step_event() { impl_->seek_event(impl_->world().moments() + 1); }
 bool Timeline::run_until(sim::TimeUs time_us, std::uint64_t most_steps) {
   return time_us < now_us() || impl_->run_until(time_us, most_steps);
@@ -371,7 +379,7 @@ const std::vector<LeaderChange>& Timeline::leader_changes() const { return impl_
 
 const History& Timeline::history() const { return impl_->here().history; }
 
-const std::vector<MomentPlace>& Timeline::moments() const { return impl_->here().moments; }
+const std::vector<MomentPlace>& Timeline::moments() const { return impl_->here().moments.places(); }
 std::optional<sim::Place> Timeline::place() const { return run().place(journal()); }
 
 Instant Timeline::instant() const {

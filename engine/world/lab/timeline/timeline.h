@@ -33,6 +33,7 @@ class Run;
 struct Branch;         // branch.h
 struct TimedDecision;  // decisions.h
 struct LastStep;
+class DecisionLog;
 
 using BranchId = std::uint32_t;
 
@@ -101,6 +102,9 @@ class Timeline {
 
   // The same branches at the same position, but independent of these. It shares their records, so it is cheap.
   Timeline copy() const;
+  // A new timeline with the current branch's scenario, which has been played up to some point before that time, and no
+  // further. REQUIRES: nothing was done by hand.
+  Timeline rewound(sim::TimeUs time_us) const;
   // A second position in the same branches, at the start of `branch`. Each sees the other's changes.
   // REQUIRES: the branch exists, and is not deleted while the cursor is on it.
   Timeline cursor(BranchId branch) const;
@@ -129,7 +133,8 @@ class Timeline {
   // Removes the scenario's actions that are still to come, and the texts about them. The position stays. With
   // `on_new_branch` it does so like revise(), otherwise like rewrite(). Returns false if there is none to remove.
   bool cancel_script(bool on_new_branch);
-  // Changes the texts of the scenario on all branches that play it. The position stays.
+  // Changes the texts of the scenario on all branches that play it. The position stays. Only a moment with a new
+  // trigger makes it play them again.
   void annotate(std::string title, std::string description, std::vector<NamedMoment> moments);
 
   // The world at the current position. Every call that changes the position changes it.
@@ -158,6 +163,8 @@ class Timeline {
   // scenario was edited, or something was done by hand before that moment.
   bool is_outdated(const MomentPlace& moment) const;
 
+  // Takes one step of the run, even if that has no event. `log` gets its decisions.
+  void step(DecisionLog* log = nullptr);
   // Takes one step forward, which repeats recorded events and then simulates new ones.
   void step_event();
   // Describes the next step without recording it.

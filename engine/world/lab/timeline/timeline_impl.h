@@ -44,14 +44,18 @@ struct Timeline::Impl {
   bool exists(BranchId id) const { return id < branches.size() && !branches[id].deleted; }
 
   // Takes one step along the branch: a command of its journal, or the world's next event.
-  void advance_one() {
+  void advance_one(DecisionLog* log = nullptr) {
     Branch& b = here();
     if (world().steps() >= b.end_step) {
       if (b.edition != edition) catch_up();
       if (const JournalItem* item = run.due(b.journal)) b.actions.before(*item, world());
       prepare_history();
     }
-    run.step(b.journal);
+    if (log != nullptr) {
+      log->observe_step(run, world(), [&] { run.step(b.journal); });
+    } else {
+      run.step(b.journal);
+    }
     note();
   }
 
@@ -114,7 +118,7 @@ struct Timeline::Impl {
     b.view.end_event = world().moments();
     b.view.end_us = world().now_us();
     if (!world().events().empty()) {
-      b.moments = run.moments().places();
+      b.moments = run.moments();
       note_waits(run.story_before_moment());
       for (StoryLine& line : run.story()) b.story.push_back(std::move(line));
       for (Mark& mark : marks_of(world())) b.marks.push_back(std::move(mark));
