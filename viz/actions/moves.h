@@ -31,7 +31,10 @@ class Deliveries {
  public:
   static constexpr int kMaxMoves = 300;
 
-  void start() { *this = {}, is_running_ = true; }
+  void start() {
+    *this = {};
+    is_running_ = true;
+  }
   void stop() { is_running_ = false; }
   bool is_running() const { return is_running_; }
   int made() const { return made_; }

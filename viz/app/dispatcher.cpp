@@ -144,7 +144,11 @@ void Dispatcher::dispatch(const Steering& steering) {
       [&](cmd::ByHand wanted) { act_by_hand(wanted); }, [&](const cmd::Undo&) { travel(Direction::Back); },
       [&](const cmd::Redo&) { travel(Direction::Forward); },
       [&](const cmd::Share& share) {
-        share.dares ? to_.sharing.dare() : to_.sharing.share(share.is_moment);
+        if (share.dares) {
+          to_.sharing.dare();
+        } else {
+          to_.sharing.share(share.is_moment);
+        }
       },
       [&](const cmd::ShareExercise& exercise) {
         bench.notices().report(to_.sharing.share_exercise(exercise));
@@ -240,7 +244,11 @@ void Dispatcher::act_by_hand(cmd::ByHand move) {
   bench.playback().pause();
   const std::optional<sim::Command> next = bench.screen().frame().waiting.next;
   if (!next) return bench.say("No message is waiting.", false);
-  move == cmd::ByHand::DeliverAll ? deliveries_.start() : act({*next});
+  if (move == cmd::ByHand::DeliverAll) {
+    deliveries_.start();
+  } else {
+    act({*next});
+  }
 }
 
 void Dispatcher::deliver_more(double real_s) {

@@ -44,7 +44,11 @@ void Notices::copy(const std::function<void(const std::string&)>& host, const st
   copy_subject_ = std::move(what);
   copy_remark_ = std::move(remark);
   copy_opens_ = std::move(opens);
-  host ? host(text) : copied(false);
+  if (host) {
+    host(text);
+  } else {
+    copied(false);
+  }
 }
 
 void Notices::copied(bool succeeded) {

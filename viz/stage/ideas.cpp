@@ -19,7 +19,7 @@ std::span<const Vec2> majority_of(const Stage& stage, bool is_first) {
   return is_first ? all.first(all.size() / 2 + 1) : all.last(all.size() / 2 + 1);
 }
 
-Rgb colour_of_majority(const Stage& stage, bool is_first) {
+Rgb color_of_majority(const Stage& stage, bool is_first) {
   return is_first ? stage.ui.theme().accent : stage.ui.theme().warning;
 }
 
@@ -55,9 +55,9 @@ void lay_out_ideas(Stage& stage) {
     const Vec2 shared = stage.at[stage.at.size() / 2];
     label_server(stage, stage.at.size() / 2, stage.area.center(), "majorities.both", "in both",
                  ui.theme().text);
-    label_server(stage, 0, shared, "majorities.first", "a majority", colour_of_majority(stage, true));
+    label_server(stage, 0, shared, "majorities.first", "a majority", color_of_majority(stage, true));
     label_server(stage, stage.at.size() - 1, shared, "majorities.second", "another majority",
-                 colour_of_majority(stage, false));
+                 color_of_majority(stage, false));
   }
   const std::string& promise = stage.selection.guide.promise;
   if (promise.empty()) return;
@@ -84,7 +84,7 @@ void draw_majorities(const Stage& stage) {
       hull.at(i) = im(*std::max_element(servers.begin(), servers.end(), is_behind) +
                       way * (outer_radius(stage.radius) + (is_first ? 0.0F : 3.0F)));
     }
-    const Rgb color = colour_of_majority(stage, is_first);
+    const Rgb color = color_of_majority(stage, is_first);
     stage.ui.list()->AddConvexPolyFilled(hull.data(), kCorners, ink(color, 0.12F));
     for (const ImVec2 corner : hull) stage.ui.list()->PathLineTo(corner);
     stage.ui.list()->PathLineTo(hull.front());

@@ -204,7 +204,11 @@ void settle_waiting(Stage& stage) {
   Passing<WaitingStack*> displaced;
   for (WaitingStack& stack : stage.stacks) {
     const bool stays = !stack.box.empty() && stage.placer.is_free(stack.box.inset(-1, -1));
-    stays ? stage.placer.reserve(stack.box) : displaced.push_back(&stack);
+    if (stays) {
+      stage.placer.reserve(stack.box);
+    } else {
+      displaced.push_back(&stack);
+    }
   }
   for (WaitingStack* stack : displaced) {
     place_stack(stage, stage.placer, *stack);

@@ -246,7 +246,10 @@ class ChangedRules final : public BugSwitches {
     Ruling ruling = stops(was_stale);
     // After step 1 comes the consistency check, which can fail too.
     if (was_stale && ruling.answer == 0 && !log_matches(log, request)) ruling = stops(false);
-    if (ruling.answer != 0) return void(tell(ruling));
+    if (ruling.answer != 0) {
+      tell(ruling);
+      return;
+    }
     const Index leader_commit = core_.announced_commit(request);
     const Index conflict = first_conflict(log, request);
     if (!conflict.is_zero()) log.truncate_from(conflict);

@@ -101,7 +101,10 @@ void World::note_choice(const Command& command) {
 
 void World::step_as_chosen(Replica& r, std::uint64_t id, const raft::Message& message) {
   const auto chosen = choices_.extract(id);
-  if (chosen.empty()) return void(r.member().step(message));
+  if (chosen.empty()) {
+    r.member().step(message);
+    return;
+  }
   r.member().set_hook(std::make_shared<ChoiceHook>(chosen.mapped(), message, r.member().node()));
   r.member().step(message);
   if (passive_hook_ == nullptr) passive_hook_ = std::make_shared<PassiveHook>();

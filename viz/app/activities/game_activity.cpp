@@ -316,7 +316,11 @@ void GameActivity::show_harm() {
     if (is_other_run(run)) timeline().seek_time(0);  // or revise() would play it as far as the game has got
     bench().revise(run, is_other_run(run) ? "another run" : "your decision");
   };
-  bench().is_led() ? branch_off() : bench().edit(branch_off);
+  if (bench().is_led()) {
+    branch_off();
+  } else {
+    bench().edit(branch_off);
+  }
   harm_branch_ = timeline().branch();
   phase_ = Phase::Harm;
   replay_harm();

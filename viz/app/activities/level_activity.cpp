@@ -71,17 +71,29 @@ void LevelActivity::go_on() {
 
 void LevelActivity::next() {
   if (phase() != Phase::Over) return GameActivity::next();
-  is_solved() ? navigator().open_next_exercise(own_.name) : back();
+  if (is_solved()) {
+    navigator().open_next_exercise(own_.name);
+  } else {
+    back();
+  }
 }
 
 void LevelActivity::hint() {
   if (phase() == Phase::Over) return bench().open_popup("hand_in");
-  offers_new_game() ? back() : GameActivity::hint();
+  if (offers_new_game()) {
+    back();
+  } else {
+    GameActivity::hint();
+  }
 }
 
 // In free play the student could watch the rest of the game.
 void LevelActivity::leave() {
-  has_secrets() ? navigator().close_cluster() : navigator().leave_activity(false);
+  if (has_secrets()) {
+    navigator().close_cluster();
+  } else {
+    navigator().leave_activity(false);
+  }
 }
 
 std::string LevelActivity::refusal(const sim::Command& /*command*/) const {

@@ -49,7 +49,11 @@ bool StepPlayer::follows_path_at(const classroom::CourseItem& item) const {
 void StepPlayer::continue_course(const classroom::CourseItem& after) const {
   const bool on_path = follows_path_at(after);
   const auto item = classroom::next_in_course(after, on_path);
-  item ? bench().steer(cmd::OpenCourseItem{*item, on_path}) : bench().open_popup("course");
+  if (item) {
+    bench().steer(cmd::OpenCourseItem{*item, on_path});
+  } else {
+    bench().open_popup("course");
+  }
 }
 
 void StepPlayer::play(std::int64_t to_us) {

@@ -168,7 +168,11 @@ void Opener::open_dialog_link(const std::string& link) {
   if (parts.has("course")) {
     bench_.selection().wanted_popup = "course";
   } else if (bench_.has_cluster()) {
-    parts.has("gallery") ? bench_.open_popup("gallery") : look_as(parts.query);
+    if (parts.has("gallery")) {
+      bench_.open_popup("gallery");
+    } else {
+      look_as(parts.query);
+    }
   } else if (!parts.has("gallery") && open_built_in(kScenarioOfBareLinks)) {
     show_moment(link);
   }

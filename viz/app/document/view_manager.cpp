@@ -275,11 +275,19 @@ void ViewManager::follow() {
         lab::describe_differences(other.cluster, bench_.timeline().scenario().cluster);
     chrome_.other_run = {bench_.runs()->other_is_a(), difference.empty() ? "same settings" : difference};
   }
-  bench_.view() == View::Measure ? ask_question() : chart_.hide();
+  if (bench_.view() == View::Measure) {
+    ask_question();
+  } else {
+    chart_.hide();
+  }
   if (bench_.view() != View::Logs) return;
   editor_.use_rules_of(bench_.timeline().scenario().cluster);
   const std::optional<EditedTable>& table = bench_.notes().table;
-  table ? editor_.show(*table) : editor_.show_logs(link_to_logs(build_frame(bench_.timeline())));
+  if (table) {
+    editor_.show(*table);
+  } else {
+    editor_.show_logs(link_to_logs(build_frame(bench_.timeline())));
+  }
 }
 
 }  // namespace raftarium::viz

@@ -125,7 +125,11 @@ base::Status SettingsEditor::change(const std::string& changes, bool is_link) {
   tell_consequences(timeline.scenario(), *scenario,
                     timeline.now_us() > 0 && bench_.view() == View::Watch && !is_link, bench_);
   const RunNames names(bench_);
-  is_of_other ? bench_.revise_other(std::move(*scenario)) : bench_.revise(std::move(*scenario));
+  if (is_of_other) {
+    bench_.revise_other(std::move(*scenario));
+  } else {
+    bench_.revise(std::move(*scenario));
+  }
   if (compared == nullptr && bench_.has_variant()) change_other_too(changes, before);
   names.update(bench_);
   return {};

@@ -147,7 +147,8 @@ void Run::execute(const sim::Command& command) {
     case Act::Put:
     case Act::Read:
     case Act::Swap:
-      return void(open_request(command));
+      open_request(command);
+      return;
     case Act::Load:
       return begin_load(command);
     case Act::Nemesis: {
