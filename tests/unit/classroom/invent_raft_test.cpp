@@ -11,6 +11,7 @@
 #include "classroom/answers/answers.h"
 #include "classroom/catalog/course.h"
 #include "lab/scenario/changeable_rules.h"
+#include "problems.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {
@@ -78,11 +79,7 @@ std::string mistakes_of_choice(const std::string& options) {
   "steps": [{ "until": "max_term == 2", "say": "Nobody wins.", "check": "leaders == 0" }],
   "choice": { "label": "What now?", "options": [)" + options +
                                                          "] } }\n```\n");
-  if (!chapter) return chapter.error().message;
-  std::string all;
-  EventBudget budget;
-  for (const std::string& problem : check(chapter->answers.front(), budget)) all += problem + '\n';
-  return all;
+  return problems_of_first_answer(chapter);
 }
 
 }  // namespace

@@ -14,6 +14,7 @@
 #include "classroom/answers/played_answer.h"
 #include "classroom/catalog/reading.h"
 #include "classroom/open_board/board.h"
+#include "problems.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {
@@ -111,11 +112,7 @@ std::string mistakes_of_turn(const std::string& turn, const std::string& wrong =
   "turn": { "steps": [{ "until": "time >= 100ms", "say": "S1 leads.", "check": "leaders == 1" }], "task": "break it.",
     "stopped": { "steps": [{ "until": "any(role == candidate)", "say": "It waits.", "check": "leaders == 1" }] }, )md" +
                                                          turn + "} }\n```\n");
-  if (!chapter) return chapter.error().message;
-  std::string all;
-  EventBudget budget;
-  for (const std::string& problem : check(chapter->answers.front(), budget)) all += problem + '\n';
-  return all;
+  return problems_of_first_answer(chapter);
 }
 
 }  // namespace

@@ -269,6 +269,24 @@ void Screen::type(const std::string& text) {
   settle();
 }
 
+void Screen::palette(const std::string& words, const std::string& name) {
+  type("/");
+  type(words);
+  REQUIRE(has("palette." + name));
+  click("palette." + name);
+}
+
+void Screen::does(const std::string& what, const std::function<void()>& act,
+                  const std::function<bool()>& holds) {
+  CAPTURE(what);
+  const std::uint64_t before = frame().digest;
+  act();
+  EXPECT(frame().digest != before);
+  EXPECT(holds());
+  key(ImGuiKey_U);
+  EXPECT(frame().digest == before);
+}
+
 void Screen::resize(Vec2 size) {
   ImGui::GetIO().DisplaySize = {size.x, size.y};
   settle();

@@ -67,6 +67,10 @@ class Screen {
   void quick_key(ImGuiKey key, ImGuiKey modifier = ImGuiKey_None);
   void type(const std::string& text);  // as characters
   void resize(Vec2 size);
+  // Types the words into the palette, and chooses the row `name`.
+  void palette(const std::string& words, const std::string& name);
+  // Expects that `act` changes the run so that `holds`, and that Undo restores it.
+  void does(const std::string& what, const std::function<void()>& act, const std::function<bool()>& holds);
 
   // Draws a picture and returns its texts; and those inside the region `name`, one on each line.
   std::vector<NotedText> written();

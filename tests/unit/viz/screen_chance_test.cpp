@@ -43,22 +43,6 @@ struct ClusterByChance : Screen {
     network_menu(page);
     click("menu." + row);
   }
-  void palette(const std::string& words, const std::string& name) {
-    type("/");
-    type(words);
-    click("palette." + name);
-  }
-  // Acts and then undoes it, which has to restore the state.
-  template <class Act, class Holds>
-  void does(const std::string& what, const Act& act, const Holds& holds) {
-    CAPTURE(what);
-    const std::uint64_t before = frame().digest;
-    act();
-    EXPECT(frame().digest != before);
-    EXPECT(holds());
-    key(ImGuiKey_U);
-    EXPECT(frame().digest == before);
-  }
   NodeId follower;
 };
 

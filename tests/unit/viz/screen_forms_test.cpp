@@ -19,11 +19,8 @@ struct Writing : Screen {
     play_until(700'000);
     key(ImGuiKey_2);
   }
-  void palette(const std::string& words, const std::string& name) {
-    type("/");
-    type(words);
-    REQUIRE(has("palette." + name));
-    click("palette." + name);
+  void open_form(const std::string& words, const std::string& name) {
+    palette(words, name);
     REQUIRE_MESSAGE(has("form.do"), name);
   }
   void go_to(const std::string& field) {
@@ -145,7 +142,7 @@ TEST_SUITE("forms on the screen") {
   TEST_CASE("invalid text can be corrected after an error; cancelling changes nothing") {
     Writing screen;
     const std::uint64_t digest = screen.frame().digest;
-    screen.palette("all links latency loss", "links.set");
+    screen.open_form("all links latency loss", "links.set");
     screen.write("loss", "lots");
     screen.key(ImGuiKey_Enter);
     EXPECT(screen.has("form.error"));
@@ -164,7 +161,7 @@ TEST_SUITE("forms on the screen") {
     EXPECT(screen.frame().digest == digest);
     const auto leaves = [&](const char* how, const auto& leave) {
       CAPTURE(std::string(how));
-      screen.palette("all links latency loss", "links.set");
+      screen.open_form("all links latency loss", "links.set");
       screen.write("loss", "50");
       leave();
       EXPECT(screen.view("popup") == "false");
@@ -180,7 +177,7 @@ TEST_SUITE("forms on the screen") {
 
   TEST_CASE("a button with the keyboard's focus can be clicked too") {
     Writing screen;
-    screen.palette("all links latency loss", "links.set");
+    screen.open_form("all links latency loss", "links.set");
     screen.write("loss", "7");
     screen.go_to("do");
     screen.click("form.do");
@@ -190,7 +187,7 @@ TEST_SUITE("forms on the screen") {
 
   TEST_CASE("a clicked field gets the keyboard, and typing replaces its text") {
     Writing screen;
-    screen.palette("all links latency loss", "links.set");
+    screen.open_form("all links latency loss", "links.set");
     screen.click("form.loss");
     EXPECT(screen.view("focus") == "form.loss");
     screen.type("7");
@@ -218,7 +215,7 @@ TEST_SUITE("forms on the screen") {
 
   TEST_CASE("letters in a field are words, not keys") {
     Writing screen;
-    screen.palette("client write", "client.put_as");
+    screen.open_form("client write", "client.put_as");
     screen.write("key", "crash");
     screen.write("value", "zip");
     screen.turn("session", -1);
@@ -233,18 +230,18 @@ TEST_SUITE("forms on the screen") {
 
   TEST_CASE("disks, processes and clocks accept any value, one by one or all at once") {
     Writing screen;
-    screen.palette("disk of s2: set", "disk.set");
+    screen.open_form("disk of s2: set", "disk.set");
     screen.write("sync", "7");
     screen.write("read_error", "0.5");
     screen.done();
     EXPECT(screen.member(2).disk.sync_min_us == 7'000);
     EXPECT(screen.member(2).disk.read_error_per_million == 5'000);
     EXPECT(screen.member(3).disk == sim::DiskSettings{});
-    screen.palette("all disks: set", "disks.set");
+    screen.open_form("all disks: set", "disks.set");
     screen.write("short_write", "2");
     screen.done();
     EXPECT(screen.member(5).disk.short_write_per_million == 20'000);
-    screen.palette("all processes: set", "processes.set");
+    screen.open_form("all processes: set", "processes.set");
     screen.write("step", "3");
     screen.write("stall", "1");
     screen.write("stall_time", "90");
@@ -259,11 +256,11 @@ TEST_SUITE("forms on the screen") {
   TEST_CASE("a clock drifts and jumps by the given values") {
     Writing screen;
     const std::int64_t left = screen.member(2).timer_left_us;
-    screen.palette("clock of s2: jump", "clock.jump_by");
+    screen.open_form("clock of s2: jump", "clock.jump_by");
     screen.write("delay", "50");
     screen.done();
     EXPECT(std::abs(left - screen.member(2).timer_left_us - 50'000) <= 10'000);  // rounded to whole ticks
-    screen.palette("clock of s2: drift", "clock.drift");
+    screen.open_form("clock of s2: drift", "clock.drift");
     screen.write("drift", "-12.5");
     screen.done();
     EXPECT(screen.member(2).drift_ppm == -125'000);
@@ -271,14 +268,14 @@ TEST_SUITE("forms on the screen") {
 
   TEST_CASE("partitions by given sides, or at random by size") {
     Writing screen;
-    screen.palette("network part", "partition.as");
+    screen.open_form("network part", "partition.as");
     screen.write("sides", "2 4 | 1 | 3 5");
     screen.done();
     const std::vector<std::vector<NodeId>> wanted = {
         {NodeId(1)}, {NodeId(2), NodeId(4)}, {NodeId(3), NodeId(5)}};
     EXPECT(screen.frame().islands == wanted);
     screen.key(ImGuiKey_H);
-    screen.palette("part some", "partition.size");
+    screen.open_form("part some", "partition.size");
     screen.write("size", "1");
     screen.done();
     REQUIRE(screen.frame().islands.size() == 2);
@@ -288,7 +285,7 @@ TEST_SUITE("forms on the screen") {
   TEST_CASE("a joint configuration for a single change that ends automatically") {
     Writing screen;
     const std::uint64_t one = current_leader(screen.frame())->id.value() == 1 ? 2 : 1;
-    screen.palette("membership change", "members.change");
+    screen.open_form("membership change", "members.change");
     screen.turn(std::to_string(one), 2);
     screen.turn("transition", 1);
     screen.done();
@@ -305,7 +302,7 @@ TEST_SUITE("forms on the screen") {
 
   TEST_CASE("busy clients follow the form, also in how they read") {
     Writing screen;
-    screen.palette("client load", "client.load_as");
+    screen.open_form("client load", "client.load_as");
     screen.write("key", "busy");
     screen.write("count", "7");
     screen.write("reads", "50");
@@ -331,7 +328,7 @@ TEST_SUITE("forms on the screen") {
   TEST_CASE("a nemesis strikes as often as given, with the chosen faults" *
             doctest::skip(test::kSanitized)) {
     Writing screen;
-    screen.palette("nemesis", "nemesis.as");
+    screen.open_form("nemesis", "nemesis.as");
     screen.write("strikes", "3");
     screen.write("lasts", "20");  // a nemesis leaves a majority running, so three pauses must not overlap
     for (const char* fault : {"crash", "partition", "cut", "clog", "delay", "drift", "jump"})
@@ -354,7 +351,7 @@ TEST_SUITE("forms on the screen") {
     const std::uint64_t offered = leader == 1 ? 2 : 1;
     const std::uint64_t wanted = offered + 2 == leader ? offered + 3 : offered + 2;
     screen.key(static_cast<ImGuiKey>(ImGuiKey_0 + static_cast<int>(leader)));
-    screen.palette("transfer", "members.hand_over");
+    screen.open_form("transfer", "members.hand_over");
     screen.turn("to", static_cast<int>(wanted - offered));
     screen.done();
     screen.play_until(screen.frame().time_us + 100'000);
@@ -369,7 +366,7 @@ TEST_SUITE("forms on the screen") {
       return std::int64_t{-1};
     };
     const std::int64_t before = due();
-    screen.palette("delay by", "message.delay_by");
+    screen.open_form("delay by", "message.delay_by");
     screen.write("delay", "12");
     screen.done();
     EXPECT(due() == before + 12'000);
@@ -381,7 +378,7 @@ TEST_SUITE("forms on the screen") {
     const RecordView record = screen.frame().disk->records[1];
     std::vector<std::string> found;
     for (const char* bit : {"3", "5"}) {
-      screen.palette("damage", "disk.damage_at");
+      screen.open_form("damage", "disk.damage_at");
       screen.write("byte", std::to_string(record.offset + 40));
       screen.write("bit", bit);
       screen.done();

@@ -42,21 +42,6 @@ struct Menus : Screen {
   void choose_by_button(const std::string& opener, const std::string& row) {
     choose(opener, row, ImGuiMouseButton_Left);
   }
-  void palette(const std::string& words, const std::string& name) {
-    type("/");
-    type(words);
-    click("palette." + name);
-  }
-  template <class Act, class Holds>
-  void does(const std::string& what, const Act& act, const Holds& holds) {
-    CAPTURE(what);
-    const std::uint64_t before = frame().digest;
-    act();
-    EXPECT(frame().digest != before);
-    EXPECT(holds());
-    key(ImGuiKey_U);
-    EXPECT(frame().digest == before);
-  }
 
   NodeId leader;
   NodeId follower;

@@ -32,11 +32,6 @@ struct Moments : Screen {
     key(pressed);
     arrive();
   }
-  void palette(const std::string& words, const std::string& name) {
-    type("/");
-    type(words);
-    click("palette." + name);
-  }
   bool at_mark(lab::Mark::Kind kind) const {
     const auto& marks = frame().marks;
     return std::any_of(marks.begin(), marks.end(), [&](const lab::Mark& mark) {
