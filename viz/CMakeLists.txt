@@ -70,7 +70,7 @@ raftarium_module(
     app/activities/free_play.cpp app/activities/game_activity.cpp app/activities/known_bugs.cpp
     app/activities/lesson_activity.cpp app/activities/level_activity.cpp app/activities/question_activity.cpp
     app/activities/round_card.cpp app/activities/search_activity.cpp app/activities/step_player.cpp
-    app/activities/submission_activity.cpp app/activities/task_runner.cpp app/activities/turn_card.cpp
+    app/activities/submission_activity.cpp app/activities/task_runner.cpp app/activities/decision_card.cpp
     app/activities/answer_demonstration.cpp app/activities/replay.cpp app/activities/taken_over.cpp
     app/activities/welcome_activity.cpp
     app/document/changed_settings.cpp app/document/document.cpp app/document/opener.cpp app/document/opening.cpp

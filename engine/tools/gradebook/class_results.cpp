@@ -5,7 +5,7 @@
 
 #include "base/encoding.h"
 #include "classroom/catalog/own_tasks.h"
-#include "classroom/game/turn.h"
+#include "classroom/game/decision_point.h"
 #include "gradebook/grade.h"
 
 namespace raftarium::gradebook {

@@ -28,7 +28,7 @@ raftarium_module(
     exercises/exercise_own.cpp exercises/exercise_read.cpp exercises/fairness.cpp exercises/generated_case.cpp
     exercises/judge.cpp exercises/repair.cpp exercises/retries.cpp
     game/episode_builder.cpp game/game.cpp game/level.cpp game/level_episodes.cpp game/mistakes.cpp game/safeguards.cpp
-    game/shortcuts.cpp game/turn.cpp game/turn_prompts.cpp game/turn_rules.cpp
+    game/shortcuts.cpp game/decision_point.cpp game/decision_prompts.cpp game/decision_rules.cpp
     lessons/goal_fields.cpp lessons/lesson.cpp lessons/lesson_check.cpp lessons/lesson_fields.cpp
     lessons/lesson_source.cpp lessons/lesson_text.cpp
     open_board/aftermath.cpp open_board/board.cpp open_board/moves.cpp open_board/outlook.cpp open_board/puzzle.cpp
@@ -41,7 +41,7 @@ raftarium_module(
     catalog/content.h catalog/content_runs.h catalog/course.h catalog/event_budget.h catalog/former.h catalog/library.h
     catalog/own_tasks.h catalog/reading.h
     exercises/exercise.h exercises/fairness.h exercises/generated_case.h exercises/repair.h
-    game/game.h game/level.h game/mistakes.h game/shortcuts.h game/turn.h
+    game/game.h game/level.h game/mistakes.h game/shortcuts.h game/decision_point.h
     lessons/goals.h lessons/lesson.h lessons/lesson_check.h lessons/lesson_fields.h
     open_board/aftermath.h open_board/board.h open_board/moves.h open_board/outlook.h open_board/puzzle.h
     open_board/puzzle_words.h

@@ -1,4 +1,4 @@
-// Be the server: turns, levels, what a wrong answer breaks, and how a game is judged.
+// Be the server: decisions, levels, what a wrong answer breaks, and how a game is judged.
 
 #include "classroom/game/game.h"
 
@@ -26,28 +26,29 @@ constexpr std::array kLevelExercises{"play_elections", "play_replication", "play
                                      "play_everything"};
 
 // Figure 2, from nothing but what the card shows.
-Choice by_figure_2(const Turn& turn) {
+Choice by_figure_2(const DecisionPoint& point) {
   const auto number = [](auto value) { return static_cast<std::int64_t>(value.value()); };
   const auto term_at = [&](raft::Index index) {
-    return index.is_zero() ? raft::Term() : turn.log.at(static_cast<std::size_t>(index - turn.first_shown));
+    return index.is_zero() ? raft::Term()
+                           : point.log.at(static_cast<std::size_t>(index - point.first_shown));
   };
-  const raft::Message& m = turn.message;
-  const raft::Status& me = turn.before;
+  const raft::Message& m = point.message;
+  const raft::Status& me = point.before;
   const bool is_newer = m.term > me.hard_state.term;
   const bool is_stale = m.term < me.hard_state.term;
   raft::Role role = is_newer ? raft::Role::Follower : me.soft_state.role;
   Choice choice{.term = number(std::max(m.term, me.hard_state.term)), .accepts = 0, .deletes = 0};
   choice.commit = number(me.hard_state.commit);
   const std::size_t majority = me.conf_state.voters.size() / 2 + 1;
-  if (!is_stale && turn.kind == Turn::Kind::VoteRequest) {
+  if (!is_stale && point.kind == DecisionPoint::Kind::VoteRequest) {
     const bool is_free = is_newer || me.hard_state.vote == raft::kNone || me.hard_state.vote == m.from;
     choice.accepts =
         is_free && std::pair(m.log_term, m.index) >= std::pair(me.last_term, me.last_index) ? 1 : 0;
-  } else if (!is_stale && turn.kind == Turn::Kind::VoteReply && role == raft::Role::Candidate) {
+  } else if (!is_stale && point.kind == DecisionPoint::Kind::VoteReply && role == raft::Role::Candidate) {
     std::set<raft::NodeId> votes(me.votes_granted.begin(), me.votes_granted.end());
     if (!m.reject) votes.insert(m.from);
     if (votes.size() >= majority) role = raft::Role::Leader;
-  } else if (!is_stale && turn.kind == Turn::Kind::Append) {
+  } else if (!is_stale && point.kind == DecisionPoint::Kind::Append) {
     role = raft::Role::Follower;
     choice.accepts = m.index <= me.last_index && term_at(m.index) == m.log_term ? 1 : 0;
     for (const raft::Entry& entry : m.entries) {
@@ -56,7 +57,7 @@ Choice by_figure_2(const Turn& turn) {
         choice.deletes = number(me.last_index) - number(entry.index) + 1;
     }
     choice.commit = std::max(choice.commit, number(std::min(m.commit, m.index + m.entries.size())));
-  } else if (!is_stale && turn.kind == Turn::Kind::AppendReply && role == raft::Role::Leader) {
+  } else if (!is_stale && point.kind == DecisionPoint::Kind::AppendReply && role == raft::Role::Leader) {
     choice.next = number(m.index);
     for (raft::Index n = me.last_index; !m.reject && n > me.hard_state.commit; n = n - 1) {
       const auto has_it = [&](const raft::ProgressView& peer) {
@@ -71,28 +72,28 @@ Choice by_figure_2(const Turn& turn) {
   return choice;
 }
 
-void expect_sound(const Turn& turn) {
-  REQUIRE_FALSE(turn.prompts.empty());
-  EXPECT(first_mistake(turn, by_figure_2(turn)) == nullptr);
-  for (const Prompt& prompt : turn.prompts) {
+void expect_sound(const DecisionPoint& point) {
+  REQUIRE_FALSE(point.prompts.empty());
+  EXPECT(first_mistake(point, by_figure_2(point)) == nullptr);
+  for (const Prompt& prompt : point.prompts) {
     CAPTURE(prompt.label);
     EXPECT(prompt.options.size() >= 2);
     EXPECT(prompt.options.size() <= 4);
-    if (!applies(turn, prompt, turn.right)) continue;
+    if (!applies(point, prompt, point.right)) continue;
     EXPECT(std::any_of(prompt.options.begin(), prompt.options.end(),
-                       [&](const Prompt::Option& one) { return one.value == turn.right.*prompt.field; }));
+                       [&](const Prompt::Option& one) { return one.value == point.right.*prompt.field; }));
     EXPECT_FALSE(prompt.because.empty());
   }
 }
 
 // Every complete answer.
-std::vector<Choice> choices_of(const Turn& turn) {
+std::vector<Choice> choices_of(const DecisionPoint& point) {
   std::vector<Choice> all{{}};
-  for (const Prompt& prompt : turn.prompts) {
+  for (const Prompt& prompt : point.prompts) {
     std::vector<Choice> longer;
     for (const Choice& before : all) {
-      if (!applies(turn, prompt, before)) longer.push_back(before);
-      for (std::size_t i = 0; applies(turn, prompt, before) && i < prompt.options.size(); ++i)
+      if (!applies(point, prompt, before)) longer.push_back(before);
+      for (std::size_t i = 0; applies(point, prompt, before) && i < prompt.options.size(); ++i)
         longer.emplace_back(before).*prompt.field = prompt.options[i].value;
     }
     all = std::move(longer);
@@ -101,20 +102,20 @@ std::vector<Choice> choices_of(const Turn& turn) {
 }
 
 template <class Visit>
-void for_each_turn(const Exercise& own, const Visit& visit) {
+void for_each_decision(const Exercise& own, const Visit& visit) {
   lab::Timeline timeline(own.scenario);
-  for (const Turn& wanted : own.turns) {
-    const auto turn = run_to_turn(timeline, own.player, own.scenario.duration_us, raft::kNoLimit,
-                                  [&](const Turn& one) { return one.id == wanted.id; });
-    REQUIRE(turn.has_value());
-    visit(timeline, *turn);
-    REQUIRE(timeline.act(recorded(*turn, turn->right)).ok());
+  for (const DecisionPoint& wanted : own.decisions) {
+    const auto point = run_to_decision(timeline, own.player, own.scenario.duration_us, raft::kNoLimit,
+                                       [&](const DecisionPoint& one) { return one.id == wanted.id; });
+    REQUIRE(point.has_value());
+    visit(timeline, *point);
+    REQUIRE(timeline.act(recorded(*point, point->right)).ok());
   }
 }
 
 std::vector<Choice> right_choices(const Exercise& own) {
   std::vector<Choice> choices;
-  for (const Turn& turn : own.turns) choices.push_back(turn.right);
+  for (const DecisionPoint& point : own.decisions) choices.push_back(point.right);
   return choices;
 }
 
@@ -135,15 +136,15 @@ TEST_SUITE("be the server") {
         CAPTURE(level.name);
         CAPTURE(seed);
         const Game game = game_of(level, seed);
-        EXPECT(game.turns.size() == kTurnsOfALevel);
-        for (const Turn& turn : game.turns) {
-          expect_sound(turn);
-          for (const Prompt& prompt : turn.prompts) seen.insert(prompt.situation);
+        EXPECT(game.decisions.size() == kDecisionsOfALevel);
+        for (const DecisionPoint& point : game.decisions) {
+          expect_sound(point);
+          for (const Prompt& prompt : point.prompts) seen.insert(prompt.situation);
         }
         for (const Shortcut& shortcut : shortcuts()) {
-          const auto errs = [&](const Turn& turn) { return shortcut.errs_in(turn); };
+          const auto errs = [&](const DecisionPoint& point) { return shortcut.errs_in(point); };
           EXPECT(((shortcut.about & level.asks) == 0 ||
-                  std::any_of(game.turns.begin(), game.turns.end(), errs)));
+                  std::any_of(game.decisions.begin(), game.decisions.end(), errs)));
         }
       }
     }
@@ -151,7 +152,7 @@ TEST_SUITE("be the server") {
   }
 
   TEST_CASE("in random runs, each turn is answered by Figure 2, and its right answer changes nothing") {
-    std::size_t turns = 0;
+    std::size_t decisions = 0;
     for (std::uint64_t seed = 1; seed <= (test::is_brief() ? 4U : 60U); ++seed) {
       CAPTURE(seed);
       lab::Scenario scenario{.cluster = lab::paper_cluster(), .duration_us = 4'000'000};
@@ -177,16 +178,16 @@ TEST_SUITE("be the server") {
       lab::Timeline timeline(scenario);
       const raft::NodeId player(1 + seed % cluster.members);
       std::uint64_t last = 0;
-      while (const auto turn = run_to_turn(timeline, player, scenario.duration_us, raft::kNoLimit,
-                                           [&](const Turn& one) { return one.id != last; })) {
+      while (const auto point = run_to_decision(timeline, player, scenario.duration_us, raft::kNoLimit,
+                                                [&](const DecisionPoint& one) { return one.id != last; })) {
         CAPTURE(timeline.now_us());
-        expect_sound(*turn);
-        EXPECT(outcome_of(timeline.world(), *turn, turn->right) == turn->right);
-        last = turn->id;
-        ++turns;
+        expect_sound(*point);
+        EXPECT(outcome_of(timeline.world(), *point, point->right) == point->right);
+        last = point->id;
+        ++decisions;
       }
     }
-    EXPECT(turns > 50);
+    EXPECT(decisions > 50);
   }
 
   TEST_CASE("the games of a released level never change") {
@@ -196,7 +197,8 @@ TEST_SUITE("be the server") {
       for (std::uint64_t seed = 0; seed < 3; ++seed) {
         const Game game = game_of(level, seed);
         hasher.add(lab::to_json(game.scenario, false));
-        for (const Turn& turn : game.turns) hasher.add(sim::describe(recorded(turn, turn.right)));
+        for (const DecisionPoint& point : game.decisions)
+          hasher.add(sim::describe(recorded(point, point.right)));
       }
       digests[level.name] = hasher.digest();
     }
@@ -208,24 +210,25 @@ TEST_SUITE("be the server") {
 
   TEST_CASE("no answer crashes a cluster, and a server does as chosen unless it would go back") {
     for (const char* name : kLevelExercises) {
-      for_each_turn(exercise_for(*find_exercise(name), "ada"), [&](lab::Timeline& timeline,
-                                                                   const Turn& turn) {
-        for (const Choice& choice : choices_of(turn)) {
-          CAPTURE(sim::describe(enforced(turn, choice)));
-          sim::World world = timeline.world();
-          REQUIRE(world.apply(enforced(turn, choice)).ok());
-          world.run_until(world.now_us() + 400'000);
-          EXPECT(world.bends_rules());
-          // A single mistake in a vote or in the leader's commitIndex can always be made.
-          const Prompt* mistake = first_mistake(turn, choice);
-          Choice corrected = choice;
-          if (mistake != nullptr) corrected.*mistake->field = turn.right.*mistake->field;
-          const bool is_plain = mistake != nullptr && corrected == turn.right &&
-                                (turn.kind == Turn::Kind::VoteRequest ? mistake->field == &Choice::accepts
-                                                                      : mistake->field == &Choice::next);
-          if (is_plain) EXPECT(outcome_of(timeline.world(), turn, choice) == choice);
-        }
-      });
+      for_each_decision(exercise_for(*find_exercise(name), "ada"),
+                        [&](lab::Timeline& timeline, const DecisionPoint& point) {
+                          for (const Choice& choice : choices_of(point)) {
+                            CAPTURE(sim::describe(enforced(point, choice)));
+                            sim::World world = timeline.world();
+                            REQUIRE(world.apply(enforced(point, choice)).ok());
+                            world.run_until(world.now_us() + 400'000);
+                            EXPECT(world.bends_rules());
+                            // A single mistake in a vote or in the leader's commitIndex can always be made.
+                            const Prompt* mistake = first_mistake(point, choice);
+                            Choice corrected = choice;
+                            if (mistake != nullptr) corrected.*mistake->field = point.right.*mistake->field;
+                            const bool is_plain = mistake != nullptr && corrected == point.right &&
+                                                  (point.kind == DecisionPoint::Kind::VoteRequest
+                                                       ? mistake->field == &Choice::accepts
+                                                       : mistake->field == &Choice::next);
+                            if (is_plain) EXPECT(outcome_of(timeline.world(), point, choice) == choice);
+                          }
+                        });
     }
   }
 
@@ -235,16 +238,16 @@ TEST_SUITE("be the server") {
       for (std::uint32_t round = 0; round < (test::is_brief() ? 1U : 3U); ++round) {
         const Exercise own = exercise_for(*find_exercise(name), "ada", round);
         std::set<std::string> tried;
-        for_each_turn(own, [&](lab::Timeline& timeline, const Turn& turn) {
+        for_each_decision(own, [&](lab::Timeline& timeline, const DecisionPoint& point) {
           for (const Shortcut& shortcut : shortcuts()) {
             const std::string key = shortcut.name;
             const bool is_wanted =
                 key == "always no" ? round == 0 && !test::is_brief() : key != "always yes";
-            if (!is_wanted || !shortcut.errs_in(turn) || !tried.insert(key).second) continue;
-            Choice choice = turn.right;
-            shortcut.apply(turn, choice);
+            if (!is_wanted || !shortcut.errs_in(point) || !tried.insert(key).second) continue;
+            Choice choice = point.right;
+            shortcut.apply(point, choice);
             const lab::RuleVerdict verdict =
-                hunt::consequence_of(with_choice_enforced(timeline, turn, choice).value());
+                hunt::consequence_of(with_choice_enforced(timeline, point, choice).value());
             ++harm[key].second;
             if (!verdict.run) {
               EXPECT(verdict.headline == "This mistake did no harm this time.");
@@ -268,22 +271,23 @@ TEST_SUITE("be the server") {
 
   TEST_CASE("every wrong answer only costs time, or does harm, or has a fact that saved the cluster") {
     std::map<MistakeKind, std::size_t> searches;
-    const auto check = [&](lab::Timeline& timeline, const Turn& turn) {
-      for (const Choice& choice : choices_of(turn)) {
-        CAPTURE(sim::describe(enforced(turn, choice)));
-        const std::vector<MistakeKind> mistakes = mistakes_in(turn, choice);
-        REQUIRE(mistakes.empty() == (choice == turn.right));
+    const auto check = [&](lab::Timeline& timeline, const DecisionPoint& point) {
+      for (const Choice& choice : choices_of(point)) {
+        CAPTURE(sim::describe(enforced(point, choice)));
+        const std::vector<MistakeKind> mistakes = mistakes_in(point, choice);
+        REQUIRE(mistakes.empty() == (choice == point.right));
         if (mistakes.empty()) continue;
         const auto does_harm = [&] {
-          return hunt::consequence_of(with_choice_enforced(timeline, turn, choice).value()).run.has_value();
+          return hunt::consequence_of(with_choice_enforced(timeline, point, choice).value())
+              .run.has_value();
         };
         if (is_dangerous(mistakes.front())) {
-          EXPECT((!what_saved(timeline.world(), turn, choice).empty() || does_harm()));
+          EXPECT((!what_saved(timeline.world(), point, choice).empty() || does_harm()));
           continue;
         }
         EXPECT(std::none_of(mistakes.begin(), mistakes.end(), is_dangerous));
         sim::World world = timeline.world();
-        REQUIRE(world.apply(enforced(turn, choice)).ok());
+        REQUIRE(world.apply(enforced(point, choice)).ok());
         world.run_until(timeline.scenario().duration_us);
         EXPECT(world.violations().empty());
         // A search that finds nothing takes longest.
@@ -294,7 +298,7 @@ TEST_SUITE("be the server") {
       for (std::uint32_t round = 0; round < test::sized(1, 1, 4); ++round) {
         CAPTURE(name);
         CAPTURE(round);
-        for_each_turn(exercise_for(*find_exercise(name), "ada", round), check);
+        for_each_decision(exercise_for(*find_exercise(name), "ada", round), check);
       }
     }
   }
@@ -342,9 +346,10 @@ TEST_SUITE("be the server") {
     EXPECT(unfinished.says == "9 of 10 decisions were right. The game is not finished.");
     EXPECT_FALSE(unfinished.solved);
 
-    const auto trap = std::find_if(own.turns.begin(), own.turns.end(),
-                                   [](const Turn& turn) { return shortcuts().front().errs_in(turn); });
-    choices[static_cast<std::size_t>(trap - own.turns.begin())].accepts = 1;
+    const auto trap =
+        std::find_if(own.decisions.begin(), own.decisions.end(),
+                     [](const DecisionPoint& point) { return shortcuts().front().errs_in(point); });
+    choices[static_cast<std::size_t>(trap - own.decisions.begin())].accepts = 1;
     lab::Scenario flawed = play_game(own, choices);
     EXPECT(judged(flawed).says ==
            "9 of 10 decisions were right. Missed: Up to date: the last term first, then the length.");

@@ -25,33 +25,33 @@ struct GamePlayer {
     screen.app().ui().press(id);
     screen.draw(3);
   }
-  void go_to_turn() {
+  void go_to_decision() {
     press("card.next");
     screen.play_on();
   }
   // By the names that a screen reader has.
-  void choose(const classroom::Turn& turn, const sim::Choice& choice) {
-    for (const classroom::Prompt& prompt : turn.prompts) {
-      if (!classroom::applies(turn, prompt, choice)) continue;
+  void choose(const classroom::DecisionPoint& point, const sim::Choice& choice) {
+    for (const classroom::Prompt& prompt : point.prompts) {
+      if (!classroom::applies(point, prompt, choice)) continue;
       const auto option = std::find_if(prompt.options.begin(), prompt.options.end(),
                                        [&](const auto& one) { return one.value == choice.*prompt.field; });
       screen.use(base::text(prompt.label, ": ",
                             (option == prompt.options.end() ? prompt.options[0] : *option).label));
     }
   }
-  void decide(const classroom::Turn& turn, const sim::Choice& choice) {
-    choose(turn, choice);
+  void decide(const classroom::DecisionPoint& point, const sim::Choice& choice) {
+    choose(point, choice);
     press("card.next");
   }
-  // Plays by the rules, and stops at the first turn in which the longest log is a trap.
-  const classroom::Turn& go_to_trap() {
-    for (const classroom::Turn& turn : own.turns) {
-      go_to_turn();
-      if (classroom::shortcuts().front().errs_in(turn)) return turn;
-      decide(turn, turn.right);
+  // Plays by the rules, and stops at the first decision in which the longest log is a trap.
+  const classroom::DecisionPoint& go_to_trap() {
+    for (const classroom::DecisionPoint& point : own.decisions) {
+      go_to_decision();
+      if (classroom::shortcuts().front().errs_in(point)) return point;
+      decide(point, point.right);
     }
     FAIL("no trap");
-    return own.turns.front();
+    return own.decisions.front();
   }
   bool reads(const std::string& words) { return screen.read(Area::Card).find(words) != std::string::npos; }
 
@@ -60,8 +60,8 @@ struct GamePlayer {
   classroom::Exercise own;
 };
 
-sim::Choice granting(const classroom::Turn& turn) {
-  sim::Choice choice = turn.right;
+sim::Choice granting(const classroom::DecisionPoint& point) {
+  sim::Choice choice = point.right;
   choice.accepts = 1;
   return choice;
 }
@@ -89,14 +89,14 @@ TEST_SUITE("be the server") {
       CAPTURE(std::string(game.first));
       StudentDevice device;
       GamePlayer ada(device, game.first, game.second);
-      for (const classroom::Turn& turn : ada.own.turns) {
-        ada.go_to_turn();
+      for (const classroom::DecisionPoint& point : ada.own.decisions) {
+        ada.go_to_decision();
         expect_veiled(ada.screen.frame(), ada.own.player);
         // Every question is in sight, on a phone after one tap at most.
         if (game.second.x < kNarrowBelow && ada.screen.has("card.more")) ada.screen.click("card.more");
         EXPECT_MESSAGE(!ada.screen.has("card.more"), ada.screen.words_in("panel.card"));
         for (const std::string& fault : text_faults(ada.screen.written())) EXPECT_MESSAGE(false, fault);
-        ada.decide(turn, turn.right);
+        ada.decide(point, point.right);
         REQUIRE(ada.reads("Right."));
         for (const std::string& fault : text_faults(ada.screen.written())) EXPECT_MESSAGE(false, fault);
       }
@@ -111,7 +111,7 @@ TEST_SUITE("be the server") {
     for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 664}}) {
       StudentDevice device;
       GamePlayer ada(device, "play_elections", size);
-      const classroom::Turn& trap = ada.go_to_trap();
+      const classroom::DecisionPoint& trap = ada.go_to_trap();
       ada.decide(trap, granting(trap));
       EXPECT(ada.reads("Raft would reject this request."));
       EXPECT(ada.reads("The last term counts first."));
@@ -123,9 +123,9 @@ TEST_SUITE("be the server") {
       ada.screen.use("Back to the game");
       expect_veiled(ada.screen.frame(), ada.own.player);
       EXPECT(ada.screen.frame().branches.size() == 1);
-      for (const classroom::Turn* turn = &trap + 1; turn <= &ada.own.turns.back(); ++turn) {
-        ada.go_to_turn();
-        ada.decide(*turn, turn->right);
+      for (const classroom::DecisionPoint* point = &trap + 1; point <= &ada.own.decisions.back(); ++point) {
+        ada.go_to_decision();
+        ada.decide(*point, point->right);
       }
       ada.press("card.next");
       EXPECT(ada.reads("9 of 10 decisions right"));
@@ -142,11 +142,11 @@ TEST_SUITE("be the server") {
     StudentDevice device;
     GamePlayer ada(device, "play_replication", {390, 664});
     bool has_erred = false;
-    for (const classroom::Turn& turn : ada.own.turns) {
-      ada.go_to_turn();
+    for (const classroom::DecisionPoint& point : ada.own.decisions) {
+      ada.go_to_decision();
       const bool errs =
-          !has_erred && classroom::main_prompt(turn).situation == classroom::Situation::OtherTerm;
-      ada.decide(turn, errs ? granting(turn) : turn.right);
+          !has_erred && classroom::main_prompt(point).situation == classroom::Situation::OtherTerm;
+      ada.decide(point, errs ? granting(point) : point.right);
       if (!errs) continue;
       has_erred = true;
       const std::uint64_t digest = ada.screen.frame().digest;
@@ -175,7 +175,7 @@ TEST_SUITE("be the server") {
   TEST_CASE("no turn of a level can be taken twice, or be looked up") {
     StudentDevice device;
     GamePlayer first(device, "play_elections");
-    const classroom::Turn& trap = first.go_to_trap();
+    const classroom::DecisionPoint& trap = first.go_to_trap();
     const std::uint64_t event = first.screen.frame().event;
     for (const ImGuiKey key : {ImGuiKey_RightArrow, ImGuiKey_End, ImGuiKey_Space, ImGuiKey_LeftArrow}) {
       first.screen.app().ui().clear_focus();
@@ -188,7 +188,7 @@ TEST_SUITE("be the server") {
     EXPECT(device.file.empty());
     {
       GamePlayer second(device, "play_elections");
-      second.go_to_turn();
+      second.go_to_decision();
       second.decide(trap, granting(trap));
     }
     first.screen.take_over();
@@ -204,14 +204,14 @@ TEST_SUITE("be the server") {
   TEST_CASE("a turn can be taken with the keyboard alone") {
     StudentDevice device;
     GamePlayer ada(device, "play_elections");
-    const classroom::Turn& turn = ada.own.turns.front();
+    const classroom::DecisionPoint& point = ada.own.decisions.front();
     ada.screen.key(ImGuiKey_Tab);
     ada.screen.key(ImGuiKey_Enter);
     ada.screen.play_on();
     ada.screen.draw(2);
-    for (const classroom::Prompt& prompt : turn.prompts) {
+    for (const classroom::Prompt& prompt : point.prompts) {
       for (const classroom::Prompt::Option& option : prompt.options) {
-        if (option.value == turn.right.*prompt.field) ada.screen.key(ImGuiKey_Space);
+        if (option.value == point.right.*prompt.field) ada.screen.key(ImGuiKey_Space);
         ada.screen.key(ImGuiKey_Tab);
       }
     }

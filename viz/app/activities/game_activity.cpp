@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 #include "classroom/game/mistakes.h"
-#include "viz/app/activities/turn_card.h"
+#include "viz/app/activities/decision_card.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/veil.h"
 
@@ -27,9 +27,9 @@ const sim::Command* decision_about(const lab::Timeline& timeline, std::uint64_t 
   return nullptr;
 }
 
-bool is_recorded(const lab::Timeline& timeline, const classroom::PlayedTurn& played) {
-  const sim::Command* const decision = decision_about(timeline, played.turn.id);
-  return decision != nullptr && *decision == classroom::recorded(played.turn, played.choice);
+bool is_recorded(const lab::Timeline& timeline, const classroom::PlayedPoint& played) {
+  const sim::Command* const decision = decision_about(timeline, played.point.id);
+  return decision != nullptr && *decision == classroom::recorded(played.point, played.choice);
 }
 
 // Only the run with changed rules is not a continuation of the game.
@@ -101,8 +101,8 @@ void GameActivity::restore(const lab::KeptSession& session) {
     return game.phase == kGamePhases.at(static_cast<std::size_t>(phase));
   };
   branch_ = was(Phase::Harm) ? static_cast<lab::BranchId>(game.branch) : timeline().branch();
-  recall_turns(timeline().cursor(branch_));
-  if (turn_ && branch_ != timeline().branch()) {
+  recall_decisions(timeline().cursor(branch_));
+  if (point_ && branch_ != timeline().branch()) {
     consequence_.emplace().run = timeline().scenario();
     for (std::size_t at = 0, end = 0; (end = game.explanation.find('\n', at)) != std::string::npos;
          at = end + 1)
@@ -116,12 +116,12 @@ void GameActivity::restore(const lab::KeptSession& session) {
     timeline().switch_branch(branch_);
     bench().source().rebuild();
   }
-  enter(turn_ && was(Phase::Judged) ? Phase::Judged : Phase::Waiting);
+  enter(point_ && was(Phase::Judged) ? Phase::Judged : Phase::Waiting);
   if (was(Phase::Asking)) play(session.branches.time_us + 1);  // time stops just before the message arrives
 }
 
-// The journal has only the answers, so the turns are found by playing it again.
-void GameActivity::recall_turns(const lab::Timeline& game) {
+// The journal has only the answers, so the decisions are found by playing it again.
+void GameActivity::recall_decisions(const lab::Timeline& game) {
   const lab::Journal& journal = game.journal();
   if (journal.empty()) return;
   sim::TimeUs end_us = journal.back().time_us;
@@ -133,25 +133,26 @@ void GameActivity::recall_turns(const lab::Timeline& game) {
   run.stop_telling();
   for (; run.has_due(end_us, journal); run.step(journal)) {
     const lab::JournalItem* item = run.due(journal);
-    auto turn = item != nullptr ? classroom::turn_of(run.world(), player_) : std::nullopt;
-    if (!turn || item->command != classroom::recorded(*turn, item->command.choice)) continue;
-    turn_ = std::move(turn);
+    auto point = item != nullptr ? classroom::decision_point_of(run.world(), player_) : std::nullopt;
+    if (!point || item->command != classroom::recorded(*point, item->command.choice)) continue;
+    point_ = std::move(point);
     choice_ = item->command.choice;
-    outcome_ = classroom::outcome_of(run.world(), *turn_, choice_);
-    played_.push_back({*turn_, choice_});
+    outcome_ = classroom::outcome_of(run.world(), *point_, choice_);
+    played_.push_back({*point_, choice_});
   }
 }
 
-bool GameActivity::is_at_turn() const {
+bool GameActivity::is_at_decision() const {
   return timeline().branch() == branch_ && timeline().world().steps() == step_;
 }
 
-bool GameActivity::is_asked(const classroom::Turn& turn) const {
+bool GameActivity::is_asked(const classroom::DecisionPoint& point) const {
   constexpr std::size_t kRemembered = 8;
   const auto recent = played_.end() - static_cast<std::ptrdiff_t>(std::min(played_.size(), kRemembered));
-  return decision_about(timeline(), turn.id) == nullptr &&
-         std::none_of(recent, played_.end(),
-                      [&](const classroom::PlayedTurn& one) { return classroom::repeats(turn, one.turn); });
+  return decision_about(timeline(), point.id) == nullptr &&
+         std::none_of(recent, played_.end(), [&](const classroom::PlayedPoint& one) {
+           return classroom::repeats(point, one.point);
+         });
 }
 
 void GameActivity::play(std::int64_t to_us) {
@@ -162,38 +163,39 @@ void GameActivity::play(std::int64_t to_us) {
     return;
   }
   if (phase_ != Phase::Waiting) return bench().playback().pause();
-  auto turn = classroom::run_to_turn(timeline(), player_, to_us, kStepsPerFrame,
-                                     [&](const classroom::Turn& one) { return is_asked(one); });
-  if (turn) stop_for(std::move(*turn));
+  auto point =
+      classroom::run_to_decision(timeline(), player_, to_us, kStepsPerFrame,
+                                 [&](const classroom::DecisionPoint& one) { return is_asked(one); });
+  if (point) stop_for(std::move(*point));
 }
 
-void GameActivity::stop_for(classroom::Turn turn) {
+void GameActivity::stop_for(classroom::DecisionPoint point) {
   bench().playback().pause();
-  turn_ = std::move(turn);
+  point_ = std::move(point);
   choice_ = {};
   consequence_.reset();
   why_unharmed_.clear();
   enter(Phase::Asking);
 }
 
-bool GameActivity::replay_turn(const sim::Choice& choice, sim::TimeUs until_us) {
-  turn_ = classroom::run_to_turn(timeline(), player_, until_us, raft::kNoLimit,
-                                 [&](const classroom::Turn& one) { return is_asked(one); });
+bool GameActivity::replay_decision(const sim::Choice& choice, sim::TimeUs until_us) {
+  point_ = classroom::run_to_decision(timeline(), player_, until_us, raft::kNoLimit,
+                                      [&](const classroom::DecisionPoint& one) { return is_asked(one); });
   choice_ = choice;
-  return turn_ && record();
+  return point_ && record();
 }
 
 bool GameActivity::record() {
-  const sim::Command command = classroom::recorded(*turn_, choice_);
+  const sim::Command command = classroom::recorded(*point_, choice_);
   if (!timeline().act(command)) return false;
-  played_.push_back({*turn_, choice_ = command.choice});
-  std::erase_if(undone_, [&](const classroom::PlayedTurn& one) { return is_recorded(timeline(), one); });
+  played_.push_back({*point_, choice_ = command.choice});
+  std::erase_if(undone_, [&](const classroom::PlayedPoint& one) { return is_recorded(timeline(), one); });
   return true;
 }
 
 void GameActivity::answer() {
   if (!may_answer()) return;
-  outcome_ = classroom::outcome_of(timeline().world(), *turn_, choice_);
+  outcome_ = classroom::outcome_of(timeline().world(), *point_, choice_);
   if (!record()) return enter(Phase::Waiting);
   answered();
   enter(Phase::Judged);
@@ -209,7 +211,7 @@ void GameActivity::choose(std::size_t answer) {
     const auto missed = classroom::missed_rules(played_);
     if (answer < missed.size()) bench().steer(cmd::OpenLesson{missed[answer]->lesson});
   } else if (phase_ == Phase::Asking) {
-    choice_ = with_answer(*turn_, choice_, answer);
+    choice_ = with_answer(*point_, choice_, answer);
     show();
   }
 }
@@ -219,8 +221,8 @@ void GameActivity::next() {
     case Phase::Waiting:
       return bench().playback().play();
     case Phase::Asking:
-      return classroom::is_complete(*turn_, choice_) ? answer()
-                                                     : bench().say("Answer each question first.", false);
+      return classroom::is_complete(*point_, choice_) ? answer()
+                                                      : bench().say("Answer each question first.", false);
     case Phase::Judged:
       return go_on();
     case Phase::Harm:
@@ -232,7 +234,7 @@ void GameActivity::next() {
 
 // A class votes first, so the presenter may show the answer without giving one.
 bool GameActivity::takes_remote() {
-  if (phase_ == Phase::Asking && !classroom::is_complete(*turn_, choice_)) {
+  if (phase_ == Phase::Asking && !classroom::is_complete(*point_, choice_)) {
     hint();
   } else {
     next();
@@ -252,7 +254,7 @@ void GameActivity::hint() {
 }
 
 void GameActivity::leave() {
-  if (!is_veiled() || right_turns(played_) == played_.size()) return navigator().leave_activity(false);
+  if (!is_veiled() || right_decisions(played_) == played_.size()) return navigator().leave_activity(false);
   bench().playback().pause();
   enter(Phase::Over);
 }
@@ -260,13 +262,13 @@ void GameActivity::leave() {
 void GameActivity::look_for_harm() {
   if (card().hint.empty()) return;
   if (consequence_ && consequence_->run) return show_harm();
-  const classroom::MistakeKind mistake = classroom::mistakes_in(*turn_, choice_).front();
+  const classroom::MistakeKind mistake = classroom::mistakes_in(*point_, choice_).front();
   if (!why_unharmed_.empty())
     return start_search(lab::verdict_request(classroom::cluster_that_makes(mistake)));
   if (const char* limit = classroom::text_of(mistake).limit) {
     why_unharmed_ =
         base::text("This mistake is dangerous, but the simulated server cannot make it: it ", limit, ".");
-  } else if (const auto so_far = classroom::with_choice_enforced(timeline(), *turn_, choice_)) {
+  } else if (const auto so_far = classroom::with_choice_enforced(timeline(), *point_, choice_)) {
     return start_search(std::string(lab::kConsequenceRequest) + lab::to_json(*so_far, false));
   } else {
     why_unharmed_ = "This run cannot be played out, because its actions wait for messages.";
@@ -293,12 +295,12 @@ void GameActivity::searched(const std::string& report, bool done) {
   if (!verdict) return show();
   if (verdict->run) {
     if (is_other_run(*verdict->run))
-      retell_for_game(classroom::text_of(classroom::mistakes_in(*turn_, choice_).front()), *verdict);
+      retell_for_game(classroom::text_of(classroom::mistakes_in(*point_, choice_).front()), *verdict);
     consequence_ = std::move(*verdict);
     return show_harm();
   }
   if (why_unharmed_.empty()) {
-    const std::string saved = classroom::what_saved(timeline().world(), *turn_, choice_);
+    const std::string saved = classroom::what_saved(timeline().world(), *point_, choice_);
     why_unharmed_ = saved.empty()
                         ? "This mistake is dangerous, although the search found no harm in this run."
                         : verdict->headline + ' ' + saved;
@@ -332,7 +334,7 @@ void GameActivity::replay_harm() {
   constexpr double kMaxS = 8;
   // The player has not seen how another run begins.
   const std::int64_t from_us =
-      is_other_run(timeline().scenario()) ? 0 : std::max<std::int64_t>(0, turn_->arrives_us - kLeadUs);
+      is_other_run(timeline().scenario()) ? 0 : std::max<std::int64_t>(0, point_->arrives_us - kLeadUs);
   bench().seek(from_us);
   bench().playback().set_speed(kUsualSpeed - 3);
   bench().playback().hurry(timeline().scenario().end_us() - from_us, kMaxS);
@@ -361,14 +363,14 @@ void GameActivity::begin_picture(double /*real_s*/) {
 
 // Returns true if the answers that count have changed.
 bool GameActivity::follow_journal() {
-  const auto counts = [&](const classroom::PlayedTurn& one) { return is_recorded(timeline(), one); };
+  const auto counts = [&](const classroom::PlayedPoint& one) { return is_recorded(timeline(), one); };
   if (std::all_of(played_.begin(), played_.end(), counts) &&
       std::none_of(undone_.begin(), undone_.end(), counts))
     return false;
-  std::vector<classroom::PlayedTurn> all = std::exchange(played_, {});
+  std::vector<classroom::PlayedPoint> all = std::exchange(played_, {});
   all.insert(all.end(), undone_.begin(), undone_.end());
   undone_.clear();
-  for (classroom::PlayedTurn& one : all) (counts(one) ? played_ : undone_).push_back(std::move(one));
+  for (classroom::PlayedPoint& one : all) (counts(one) ? played_ : undone_).push_back(std::move(one));
   return true;
 }
 
@@ -384,10 +386,10 @@ void GameActivity::follow() {
     return navigator().leave_activity(false);
   const bool has_changed = follow_journal();
   if (has_changed && timeline().run().due(timeline().journal()) == nullptr) {
-    if (auto turn = classroom::turn_of(timeline().world(), player_); turn && is_asked(*turn))
-      return stop_for(std::move(*turn));
+    if (auto point = classroom::decision_point_of(timeline().world(), player_); point && is_asked(*point))
+      return stop_for(std::move(*point));
   }
-  if (has_changed || (phase_ != Phase::Waiting && !is_at_turn())) return enter(Phase::Waiting);
+  if (has_changed || (phase_ != Phase::Waiting && !is_at_decision())) return enter(Phase::Waiting);
   const bool is_outdated =
       shown_event_ != timeline().event_count() || shown_playing_ != bench().playback().playing();
   if ((phase_ == Phase::Waiting && is_outdated) || shown_presenting_ != bench().selection().presenting)
@@ -406,10 +408,10 @@ void GameActivity::trim(Frame& frame) const {
 }
 
 void GameActivity::add_consequence(Card& card) const {
-  if (classroom::first_mistake(*turn_, choice_) == nullptr || choice_ == sim::Choice{}) return;
+  if (classroom::first_mistake(*point_, choice_) == nullptr || choice_ == sim::Choice{}) return;
   card.button = "Follow the rule";
-  if (!classroom::is_complete(*turn_, choice_)) return;  // only a file can have such an answer
-  const classroom::MistakeKind mistake = classroom::mistakes_in(*turn_, choice_).front();
+  if (!classroom::is_complete(*point_, choice_)) return;  // only a file can have such an answer
+  const classroom::MistakeKind mistake = classroom::mistakes_in(*point_, choice_).front();
   if (!classroom::is_dangerous(mistake)) {
     card.verdict +=
         base::text("\n\nMade once, this mistake can only cost time. ", classroom::text_of(mistake).says);
@@ -440,9 +442,10 @@ Card GameActivity::harm_card() const {
 
 Card GameActivity::card() const {
   if (phase_ == Phase::Harm) return harm_card();
-  Card card = phase_ == Phase::Over      ? summary_card(played_)
-              : phase_ == Phase::Waiting ? state_card(timeline().world(), player_)
-                                         : turn_card(*turn_, choice_, timeline().world().config().names);
+  Card card = phase_ == Phase::Over ? summary_card(played_)
+              : phase_ == Phase::Waiting
+                  ? state_card(timeline().world(), player_)
+                  : decision_card(*point_, choice_, timeline().world().config().names);
   card.still = phase_ == Phase::Asking || phase_ == Phase::Judged;
   card.button = text::kContinue;
   if (phase_ == Phase::Waiting) {
@@ -450,10 +453,10 @@ Card GameActivity::card() const {
     card.button = card.busy ? text::kTimeRuns : played_.empty() ? "Start" : text::kContinue;
   } else if (phase_ == Phase::Asking) {
     card.button = "Decide";
-    card.busy = !classroom::is_complete(*turn_, choice_);
+    card.busy = !classroom::is_complete(*point_, choice_);
     if (bench().selection().presenting) card.hint = "Show the answer";
   } else if (phase_ == Phase::Judged) {
-    add_verdict(*turn_, choice_, timeline().world().config(), card);
+    add_verdict(*point_, choice_, timeline().world().config(), card);
     add_consequence(card);
   }
   complete(card);
@@ -462,7 +465,7 @@ Card GameActivity::card() const {
 
 void GameActivity::complete(Card& card) const {
   card.part_of = played_.empty() ? "Be the server"
-                                 : base::text(right_turns(played_), " of ", played_.size(), " right");
+                                 : base::text(right_decisions(played_), " of ", played_.size(), " right");
   card.leave = "Stop playing";
   if (phase_ == Phase::Over) {
     card.part_of = "Be the server";

@@ -1,7 +1,8 @@
 #pragma once
-// GameActivity: the user plays one server of the open cluster. Time stops at each of its turns (classroom/game/turn.h).
-// The server always goes on by the rules; a wrong answer is played out on a branch of its own. If it does no harm
-// there, that branch shows another run, in which a changed rule makes the same mistake (classroom/game/mistakes.h).
+// GameActivity: the user plays one server of the open cluster. Time stops at each of its decisions
+// (classroom/game/decision_point.h). The server always goes on by the rules; a wrong answer is played out on a branch
+// of its own. If it does no harm there, that branch shows another run, in which a changed rule makes the same mistake
+// (classroom/game/mistakes.h).
 
 #include <cstdint>
 #include <optional>
@@ -49,7 +50,7 @@ class GameActivity : public FreePlay {
 
  protected:
   enum class Phase : std::uint8_t {
-    Waiting,  // for the next turn
+    Waiting,  // for the next decision
     Asking,
     Judged,
     Harm,  // the branch on which the wrong answer does harm is shown
@@ -57,13 +58,13 @@ class GameActivity : public FreePlay {
   };
   Phase phase() const { return phase_; }
   bool is_veiled() const { return phase_ != Phase::Harm && phase_ != Phase::Over; }
-  const std::vector<classroom::PlayedTurn>& played() const { return played_; }
+  const std::vector<classroom::PlayedPoint>& played() const { return played_; }
   void enter(Phase phase);
   void show();
-  // Runs to the next turn, and answers it without a card. Returns false if there is none until `until_us`.
-  bool replay_turn(const sim::Choice& choice, sim::TimeUs until_us);
+  // Runs to the next decision, and answers it without a card. Returns false if there is none until `until_us`.
+  bool replay_decision(const sim::Choice& choice, sim::TimeUs until_us);
 
-  virtual bool is_asked(const classroom::Turn& turn) const;
+  virtual bool is_asked(const classroom::DecisionPoint& point) const;
   // Before and after an answer is recorded.
   virtual bool may_answer() { return true; }
   virtual void answered() {}
@@ -73,10 +74,10 @@ class GameActivity : public FreePlay {
   virtual void complete(Card& card) const;
 
  private:
-  void stop_for(classroom::Turn turn);
+  void stop_for(classroom::DecisionPoint point);
   void answer();
   bool follow_journal();
-  void recall_turns(const lab::Timeline& game);
+  void recall_decisions(const lab::Timeline& game);
   bool record();
   void look_for_harm();
   void start_search(const std::string& request);
@@ -87,16 +88,16 @@ class GameActivity : public FreePlay {
   Card card() const;
   Card harm_card() const;
   void add_consequence(Card& card) const;
-  bool is_at_turn() const;
+  bool is_at_decision() const;
 
   const Host& host_;
   raft::NodeId player_;
   Phase phase_ = Phase::Waiting;
-  std::vector<classroom::PlayedTurn> played_;
-  std::vector<classroom::PlayedTurn> undone_;  // Redo may bring them back
+  std::vector<classroom::PlayedPoint> played_;
+  std::vector<classroom::PlayedPoint> undone_;  // Redo may bring them back
 
-  // The present or last turn.
-  std::optional<classroom::Turn> turn_;
+  // The present or last decision.
+  std::optional<classroom::DecisionPoint> point_;
   sim::Choice choice_;
   sim::Choice outcome_;  // of `choice_`, as far as a server can do that
   lab::BranchId branch_ = 0;

@@ -3,21 +3,21 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "viz/app/activities/decision_card.h"
 #include "viz/app/activities/exercising.h"
-#include "viz/app/activities/turn_card.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
 namespace {
 
-// Time runs slowly for so long before and after a turn, while its message or the reply is on its way.
-constexpr sim::TimeUs kNearTurnUs = 12'000;
+// Time runs slowly for so long before and after a decision, while its message or the reply is on its way.
+constexpr sim::TimeUs kNearDecisionUs = 12'000;
 
 }  // namespace
 
 void LevelActivity::begin() {
   for (const lab::JournalItem& item : so_far_ ? lab::journal_of(*so_far_) : lab::Journal()) {
-    if (!replay_turn(item.command.choice, own_.scenario.duration_us)) break;
+    if (!replay_decision(item.command.choice, own_.scenario.duration_us)) break;
   }
   GameActivity::begin();
 }
@@ -27,15 +27,15 @@ void LevelActivity::end() {
   bench().playback().set_speed(kAutoSpeed);
 }
 
-bool LevelActivity::is_asked(const classroom::Turn& turn) const {
-  return played().size() < own_.turns.size() && turn.id == own_.turns[played().size()].id;
+bool LevelActivity::is_asked(const classroom::DecisionPoint& point) const {
+  return played().size() < own_.decisions.size() && point.id == own_.decisions[played().size()].id;
 }
 
-bool LevelActivity::is_solved() const { return right_turns(played()) == own_.turns.size(); }
+bool LevelActivity::is_solved() const { return right_decisions(played()) == own_.decisions.size(); }
 
 // After a mistake, this game can no longer solve the level.
 bool LevelActivity::offers_new_game() const {
-  return phase() == Phase::Asking && right_turns(played()) < played().size() &&
+  return phase() == Phase::Asking && right_decisions(played()) < played().size() &&
          !bench().selection().presenting;
 }
 
@@ -62,7 +62,7 @@ void LevelActivity::answered() {
 }
 
 void LevelActivity::go_on() {
-  if (played().size() < own_.turns.size()) return GameActivity::go_on();
+  if (played().size() < own_.decisions.size()) return GameActivity::go_on();
   bench().playback().pause();
   bench().playback().set_speed(kAutoSpeed);
   timeline().run_until(own_.scenario.duration_us);
@@ -106,17 +106,17 @@ void LevelActivity::begin_picture(double real_s) {
   constexpr int kNearSpeed = kUsualSpeed - 3;
   seconds_ += std::min(real_s, kLongestGapS);
   GameActivity::begin_picture(real_s);
-  if (phase() != Phase::Waiting || played().size() >= own_.turns.size()) return;
-  const sim::TimeUs from_us = played().empty() ? 0 : played().back().turn.arrives_us + kNearTurnUs;
-  const sim::TimeUs to_us = own_.turns[played().size()].arrives_us - kNearTurnUs;
+  if (phase() != Phase::Waiting || played().size() >= own_.decisions.size()) return;
+  const sim::TimeUs from_us = played().empty() ? 0 : played().back().point.arrives_us + kNearDecisionUs;
+  const sim::TimeUs to_us = own_.decisions[played().size()].arrives_us - kNearDecisionUs;
   bench().playback().set_speed(kNearSpeed);
   if (from_us <= timeline().now_us() && timeline().now_us() < to_us)
     bench().playback().hurry(to_us - from_us, kBetweenS);
 }
 
 void LevelActivity::play(std::int64_t to_us) {
-  if (phase() == Phase::Waiting && played().size() < own_.turns.size()) {
-    const sim::TimeUs near_us = own_.turns[played().size()].arrives_us - kNearTurnUs;
+  if (phase() == Phase::Waiting && played().size() < own_.decisions.size()) {
+    const sim::TimeUs near_us = own_.decisions[played().size()].arrives_us - kNearDecisionUs;
     if (timeline().now_us() < near_us) to_us = std::min(to_us, near_us);
   }
   GameActivity::play(to_us);
@@ -130,21 +130,21 @@ void LevelActivity::trim(Frame& frame) const {
 void LevelActivity::complete(Card& card) const {
   using Mark = Card::Choice::Mark;
   const std::size_t done = played().size();
-  for (const classroom::PlayedTurn& one : played())
-    card.dots.push_back(one.choice == sim::Choice{}                                 ? Mark::None
-                        : classroom::first_mistake(one.turn, one.choice) == nullptr ? Mark::Right
-                                                                                    : Mark::Wrong);
+  for (const classroom::PlayedPoint& one : played())
+    card.dots.push_back(one.choice == sim::Choice{}                                  ? Mark::None
+                        : classroom::first_mistake(one.point, one.choice) == nullptr ? Mark::Right
+                                                                                     : Mark::Wrong);
   if (phase() == Phase::Asking) card.dots.push_back(Mark::Chosen);
-  card.dots.resize(own_.turns.size(), Mark::None);
+  card.dots.resize(own_.decisions.size(), Mark::None);
   card.part_of =
-      base::text("Decision ", phase() == Phase::Judged ? done : done + 1, " of ", own_.turns.size());
+      base::text("Decision ", phase() == Phase::Judged ? done : done + 1, " of ", own_.decisions.size());
   card.leave = text::kLeaveExercise;
   card.is_uncounted = true;
   card.still = phase() != Phase::Over;
   if (phase() == Phase::Waiting && done == 0) {
     card.text.push_back(lab::paragraph(own_.task));
     card.text.push_back(lab::paragraph(base::text(
-        "Time stops for ", own_.turns.size(),
+        "Time stops for ", own_.decisions.size(),
         " decisions, and your server handles all other messages by itself. The others appear as you last "
         "heard from them. ",
         bench().chrome().is_done(own_.name) ? text::kOnlyPractice

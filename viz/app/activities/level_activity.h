@@ -1,6 +1,6 @@
 #pragma once
 // LevelActivity: a game of "Be the server" that is an exercise. Each answer is stored at once, and a game that was left
-// goes on from there, so no turn can be taken twice.
+// goes on from there, so no decision can be taken twice.
 
 #include <optional>
 #include <utility>
@@ -41,7 +41,7 @@ class LevelActivity : public GameActivity {
   void student_changed(bool /*is_another*/) override { navigator().begin_exercise(own_, true); }
 
  private:
-  bool is_asked(const classroom::Turn& turn) const override;
+  bool is_asked(const classroom::DecisionPoint& point) const override;
   bool may_answer() override;
   void answered() override;
   void go_on() override;

@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "classroom/game/turn.h"
+#include "classroom/game/decision_point.h"
 #include "classroom/lessons/goals.h"
 #include "lab/scenario/scenario.h"
 #include "lab/timeline/resumable.h"
@@ -91,7 +91,7 @@ struct Exercise {
   std::string repair;           // name of the changed rule to repair (repair.h); empty in other kinds
   std::string level;            // name of the level to play (level.h); empty in other kinds
   raft::NodeId player;          // in a variant of a level: the student's server
-  std::vector<Turn> turns;      // and its decisions
+  std::vector<DecisionPoint> decisions;  // and its decisions
   std::vector<Goal> goals;
   ExerciseExperiment experiment;
   // The only actions allowed. Empty: any action, any number of times, except operations and decisions.

@@ -132,7 +132,7 @@ Exercise with_game(Exercise level, std::uint64_t seed) {
   game.scenario.title = level.title;
   level.scenario = std::move(game.scenario);
   level.player = game.player;
-  level.turns = std::move(game.turns);
+  level.decisions = std::move(game.decisions);
   return level;
 }
 

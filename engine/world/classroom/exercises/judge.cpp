@@ -348,7 +348,7 @@ lab::Resumable<Judgement> judge_in_parts(const Exercise& exercise, const Work& w
 
 Work next_attempt(const Exercise& exercise, std::string_view student, const Work& last) {
   if (!exercise.level.empty()) {
-    const bool is_over = last.recording && lab::journal_of(*last.recording).size() >= kTurnsOfALevel;
+    const bool is_over = last.recording && lab::journal_of(*last.recording).size() >= kDecisionsOfALevel;
     return is_over ? Work{"", std::nullopt, "", last.round + 1} : last;
   }
   Work next{"", std::nullopt, "", last.round + 1};
@@ -363,7 +363,7 @@ base::Result<Work> perform(const Exercise& exercise, const Sample& sample) {
   Work work{sample.answer, std::nullopt, sample.reason, exercise.round};
   if (!exercise.level.empty()) {
     std::vector<sim::Choice> choices;
-    for (const Turn& turn : exercise.turns) choices.push_back(turn.right);
+    for (const DecisionPoint& point : exercise.decisions) choices.push_back(point.right);
     work.recording = play_game(exercise, choices);
   }
   const bool is_solution = exercise.in_a_row() > 1 && sample.answer == exercise.samples.front().answer;

@@ -46,19 +46,19 @@ bool solution_always_solves(const Exercise& exercise) {
 Retries retries_of_level(const Exercise& level) {
   constexpr std::size_t kGames = 40;
   const Level& kind = level_named(level.level);
-  std::vector<std::vector<Turn>> games;
+  std::vector<std::vector<DecisionPoint>> games;
   for (std::uint32_t round = 0; round < kGames; ++round)
-    games.push_back(game_of(kind, seed_for(level, "student", round)).turns);
-  const RetrySimulation simulation{kGames, kTurnsOfALevel, kTurnsOfALevel};
+    games.push_back(game_of(kind, seed_for(level, "student", round)).decisions);
+  const RetrySimulation simulation{kGames, kDecisionsOfALevel, kDecisionsOfALevel};
   Retries retries{{}, solution_always_solves(level)};
   const auto guess = [&](const char* name, std::size_t (*pick)(std::size_t options, base::Prng&)) {
     retries.ways.push_back(
         simulation.run(name, true, [&](std::size_t game, std::size_t number, base::Prng& prng) {
-          const Turn& turn = games[game][number];
+          const DecisionPoint& point = games[game][number];
           sim::Choice choice;
-          for (const Prompt& prompt : turn.prompts)
+          for (const Prompt& prompt : point.prompts)
             choice.*prompt.field = prompt.options[pick(prompt.options.size(), prng)].value;
-          return first_mistake(turn, choice) == nullptr;
+          return first_mistake(point, choice) == nullptr;
         }));
   };
   guess("any option", [](std::size_t options, base::Prng& prng) -> std::size_t {

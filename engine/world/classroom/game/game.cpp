@@ -13,7 +13,7 @@ namespace {
 
 // Returns why the recording is not a game of this level, or an empty text.
 std::string replay_game(const Exercise& level, const lab::Scenario& recording,
-                        std::vector<PlayedTurn>& played) {
+                        std::vector<PlayedPoint>& played) {
   if (recording.end_us() > level.scenario.duration_us) return "the recording is longer than its game";
   const lab::Journal journal = lab::journal_of(recording);
   lab::Run run(std::make_shared<const lab::Scenario>(recording));
@@ -21,12 +21,12 @@ std::string replay_game(const Exercise& level, const lab::Scenario& recording,
   for (; run.has_due(recording.end_us(), journal); run.step(journal)) {
     const lab::JournalItem* item = run.due(journal);
     if (item == nullptr) continue;
-    std::optional<Turn> turn = turn_of(run.world(), level.player);
+    std::optional<DecisionPoint> point = decision_point_of(run.world(), level.player);
     const bool is_next =
-        turn && played.size() < level.turns.size() && turn->id == level.turns[played.size()].id;
-    if (!is_next || item->command != recorded(*turn, item->command.choice))
+        point && played.size() < level.decisions.size() && point->id == level.decisions[played.size()].id;
+    if (!is_next || item->command != recorded(*point, item->command.choice))
       return "an action is not the next decision of this game: the file was edited";
-    played.push_back({std::move(*turn), item->command.choice});
+    played.push_back({std::move(*point), item->command.choice});
   }
   run.advance_to(recording.end_us());
   if (run.world().digest() == recording.recording->digest) return {};
@@ -35,12 +35,12 @@ std::string replay_game(const Exercise& level, const lab::Scenario& recording,
 
 }  // namespace
 
-std::vector<const MissedRule*> missed_rules(const std::vector<PlayedTurn>& turns) {
+std::vector<const MissedRule*> missed_rules(const std::vector<PlayedPoint>& decisions) {
   std::vector<const MissedRule*> missed;
-  for (const PlayedTurn& played : turns) {
-    const Prompt* mistake = first_mistake(played.turn, played.choice);
+  for (const PlayedPoint& played : decisions) {
+    const Prompt* mistake = first_mistake(played.point, played.choice);
     if (mistake == nullptr) continue;
-    const MissedRule* rule = &missed_in(played.choice == sim::Choice{} ? main_prompt(played.turn).situation
+    const MissedRule* rule = &missed_in(played.choice == sim::Choice{} ? main_prompt(played.point).situation
                                                                        : mistake->situation);
     if (std::find(missed.begin(), missed.end(), rule) == missed.end()) missed.push_back(rule);
   }
@@ -49,23 +49,24 @@ std::vector<const MissedRule*> missed_rules(const std::vector<PlayedTurn>& turns
 
 Judgement judge_game(const Exercise& level, const lab::Scenario& recording) {
   Judgement judgement;
-  std::vector<PlayedTurn> played;
+  std::vector<PlayedPoint> played;
   judgement.refused = replay_game(level, recording, played);
   if (!judgement.refused.empty()) return judgement;
   judgement.reached =
-      static_cast<std::size_t>(std::count_if(played.begin(), played.end(), [](const PlayedTurn& one) {
-        return first_mistake(one.turn, one.choice) == nullptr;
+      static_cast<std::size_t>(std::count_if(played.begin(), played.end(), [](const PlayedPoint& one) {
+        return first_mistake(one.point, one.choice) == nullptr;
       }));
-  judgement.solved = judgement.reached == level.turns.size();
-  judgement.says = base::text(judgement.reached, " of ", level.turns.size(), " decisions were right.");
-  if (played.size() < level.turns.size()) judgement.says += " The game is not finished.";
+  judgement.solved = judgement.reached == level.decisions.size();
+  judgement.says = base::text(judgement.reached, " of ", level.decisions.size(), " decisions were right.");
+  if (played.size() < level.decisions.size()) judgement.says += " The game is not finished.";
   for (const MissedRule* rule : missed_rules(played))
     judgement.says += base::text(" Missed: ", rule->name, '.');
   return judgement;
 }
 
-std::optional<Turn> run_to_turn(lab::Timeline& timeline, raft::NodeId player, sim::TimeUs until_us,
-                                std::uint64_t most_steps, base::FunctionRef<bool(const Turn&)> is_asked) {
+std::optional<DecisionPoint> run_to_decision(lab::Timeline& timeline, raft::NodeId player,
+                                             sim::TimeUs until_us, std::uint64_t most_steps,
+                                             base::FunctionRef<bool(const DecisionPoint&)> is_asked) {
   for (; most_steps > 0; --most_steps) {
     const sim::TimeUs next_us = timeline.run().next_due_us(timeline.journal());
     if (next_us > until_us) {
@@ -73,9 +74,10 @@ std::optional<Turn> run_to_turn(lab::Timeline& timeline, raft::NodeId player, si
       break;
     }
     if (timeline.run().due(timeline.journal()) == nullptr) {
-      if (std::optional<Turn> turn = turn_of(timeline.world(), player); turn && is_asked(*turn)) {
+      if (std::optional<DecisionPoint> point = decision_point_of(timeline.world(), player);
+          point && is_asked(*point)) {
         if (next_us - 1 > timeline.now_us()) timeline.run_until(next_us - 1);
-        return turn;
+        return point;
       }
     }
     const std::uint64_t steps = timeline.world().steps();
@@ -88,21 +90,21 @@ std::optional<Turn> run_to_turn(lab::Timeline& timeline, raft::NodeId player, si
 
 lab::Scenario play_game(const Exercise& level, const std::vector<sim::Choice>& choices) {
   lab::Timeline timeline(level.scenario);
-  for (std::size_t i = 0; i < std::min(choices.size(), level.turns.size()); ++i) {
-    const auto is_next = [&](const Turn& turn) { return turn.id == level.turns[i].id; };
-    const auto turn =
-        run_to_turn(timeline, level.player, level.scenario.duration_us, raft::kNoLimit, is_next);
-    if (!turn || !timeline.act(recorded(*turn, choices[i]))) break;
+  for (std::size_t i = 0; i < std::min(choices.size(), level.decisions.size()); ++i) {
+    const auto is_next = [&](const DecisionPoint& point) { return point.id == level.decisions[i].id; };
+    const auto point =
+        run_to_decision(timeline, level.player, level.scenario.duration_us, raft::kNoLimit, is_next);
+    if (!point || !timeline.act(recorded(*point, choices[i]))) break;
   }
   return timeline.recording(false);
 }
 
-std::optional<lab::Scenario> with_choice_enforced(const lab::Timeline& timeline, const Turn& turn,
+std::optional<lab::Scenario> with_choice_enforced(const lab::Timeline& timeline, const DecisionPoint& point,
                                                   const sim::Choice& choice) {
   lab::Scenario so_far{.name = "decision",
                        .title = "A decision",
                        .cluster = timeline.scenario().cluster,
-                       .duration_us = turn.arrives_us};
+                       .duration_us = point.arrives_us};
   const auto add = [&](const sim::Command& command, sim::TimeUs at_us) {
     if (at_us <= timeline.now_us() && command.judged == sim::Judged::No)
       so_far.actions.push_back({command, at_us});
@@ -121,10 +123,10 @@ std::optional<lab::Scenario> with_choice_enforced(const lab::Timeline& timeline,
   base::sort_stably(so_far.actions,
                     [](const lab::Action& a, const lab::Action& b) { return a.at_us < b.at_us; });
   lab::Timeline again(so_far);
-  const auto same = run_to_turn(again, turn.message.to, turn.arrives_us, raft::kNoLimit,
-                                [&](const Turn& one) { return one.id == turn.id; });
-  if (!same || !repeats(*same, turn)) return std::nullopt;
-  add(enforced(turn, choice), timeline.now_us());
+  const auto same = run_to_decision(again, point.message.to, point.arrives_us, raft::kNoLimit,
+                                    [&](const DecisionPoint& one) { return one.id == point.id; });
+  if (!same || !repeats(*same, point)) return std::nullopt;
+  add(enforced(point, choice), timeline.now_us());
   return so_far;
 }
 

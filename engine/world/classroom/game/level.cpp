@@ -1,4 +1,4 @@
-// Makes a game: lets the episodes happen, and chooses the turns.
+// Makes a game: lets the episodes happen, and chooses the decisions.
 
 #include "classroom/game/level.h"
 
@@ -17,43 +17,45 @@ namespace raftarium::classroom {
 
 namespace {
 
-std::vector<Turn> turns_in(const Game& game, TurnKinds kinds) {
-  std::vector<Turn> turns;
+std::vector<DecisionPoint> decisions_in(const Game& game, DecisionKinds kinds) {
+  std::vector<DecisionPoint> decisions;
   lab::Run run(std::make_shared<const lab::Scenario>(game.scenario));
   run.stop_telling();
   for (; run.has_due(game.scenario.duration_us, {}); run.step()) {
-    std::optional<Turn> turn = turn_of(run.world(), game.player);
-    if (!turn || (kinds & only(turn->kind)) == 0) continue;
-    if (std::none_of(turns.begin(), turns.end(),
-                     [&](const Turn& earlier) { return repeats(*turn, earlier); }))
-      turns.push_back(std::move(*turn));
+    std::optional<DecisionPoint> point = decision_point_of(run.world(), game.player);
+    if (!point || (kinds & only(point->kind)) == 0) continue;
+    if (std::none_of(decisions.begin(), decisions.end(),
+                     [&](const DecisionPoint& earlier) { return repeats(*point, earlier); }))
+      decisions.push_back(std::move(*point));
   }
-  return turns;
+  return decisions;
 }
 
-// Takes a turn against each shortcut, then always one of the rarest situation. Returns none if a shortcut never fails.
-std::vector<Turn> chosen_turns(std::vector<Turn> all, TurnKinds kinds, base::Prng& prng) {
+// Takes a decision against each shortcut, then always one of the rarest situation. Returns none if a shortcut never
+// fails.
+std::vector<DecisionPoint> chosen_decisions(std::vector<DecisionPoint> all, DecisionKinds kinds,
+                                            base::Prng& prng) {
   base::shuffle(all, prng);
-  std::vector<Turn> chosen;
+  std::vector<DecisionPoint> chosen;
   std::array<std::size_t, kSituationCount> seen{};
-  const auto situation_of = [](const Turn& turn) {
-    return static_cast<std::size_t>(main_prompt(turn).situation);
+  const auto situation_of = [](const DecisionPoint& point) {
+    return static_cast<std::size_t>(main_prompt(point).situation);
   };
   const auto take = [&](const auto& fits) {
     const auto found = std::find_if(all.begin(), all.end(), fits);
-    if (found == all.end() || chosen.size() == kTurnsOfALevel) return false;
+    if (found == all.end() || chosen.size() == kDecisionsOfALevel) return false;
     ++seen.at(situation_of(*found));
     chosen.push_back(std::move(*found));
     all.erase(found);
     return true;
   };
   for (const Shortcut& shortcut : shortcuts()) {
-    const auto errs = [&](const Turn& turn) { return shortcut.errs_in(turn); };
+    const auto errs = [&](const DecisionPoint& point) { return shortcut.errs_in(point); };
     if ((shortcut.about & kinds) != 0 && std::none_of(chosen.begin(), chosen.end(), errs) && !take(errs))
       return {};
   }
-  for (std::size_t times = 0; times < kTurnsOfALevel;) {
-    if (!take([&](const Turn& turn) { return seen.at(situation_of(turn)) <= times; })) ++times;
+  for (std::size_t times = 0; times < kDecisionsOfALevel;) {
+    if (!take([&](const DecisionPoint& point) { return seen.at(situation_of(point)) <= times; })) ++times;
   }
   return chosen;
 }
@@ -89,14 +91,15 @@ Game game_of(const Level& level, std::uint64_t seed) {
     EpisodeBuilder builder(cluster, level.crashes, prng);
     for (const Episode episode : episodes) episode(builder);
     Game game{builder.scenario(), builder.player(), {}};
-    game.turns = turns_in(game, level.asks);
-    const std::vector<Turn> chosen = chosen_turns(game.turns, level.asks, prng);
-    if (chosen.size() < kTurnsOfALevel) continue;
-    std::erase_if(game.turns, [&](const Turn& turn) {
-      return std::none_of(chosen.begin(), chosen.end(), [&](const Turn& one) { return one.id == turn.id; });
+    game.decisions = decisions_in(game, level.asks);
+    const std::vector<DecisionPoint> chosen = chosen_decisions(game.decisions, level.asks, prng);
+    if (chosen.size() < kDecisionsOfALevel) continue;
+    std::erase_if(game.decisions, [&](const DecisionPoint& point) {
+      return std::none_of(chosen.begin(), chosen.end(),
+                          [&](const DecisionPoint& one) { return one.id == point.id; });
     });
     lab::Scenario& scenario = game.scenario;
-    scenario.duration_us = game.turns.back().arrives_us + kAfterwardsUs;
+    scenario.duration_us = game.decisions.back().arrives_us + kAfterwardsUs;
     std::erase_if(scenario.actions,
                   [&](const lab::Action& action) { return action.at_us >= scenario.duration_us; });
     return game;

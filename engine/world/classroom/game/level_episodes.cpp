@@ -223,7 +223,7 @@ void late_reply(EpisodeBuilder& play) {
 }  // namespace
 
 std::span<const Level> levels() {
-  using Kind = Turn::Kind;
+  using Kind = DecisionPoint::Kind;
   static const std::vector<Level> kAll{
       {"elections",
        3,
@@ -245,7 +245,7 @@ std::span<const Level> levels() {
        {lagging_follower, late_reply}},
       {"everything",
        3,
-       kEveryTurn,
+       kEveryDecision,
        true,
        {longer_but_older_log, two_candidates, conflicting_entries, late_append, figure_8},
        {late_vote, stale_leader}}};

@@ -67,11 +67,11 @@ constexpr std::array<MistakeText, kMistakeKinds> kMistakeTexts{{
 // Names the mistake in the answer to one question.
 class MistakeFinder {
  public:
-  MistakeFinder(const Turn& turn, const sim::Choice& choice)
-      : turn_(turn),
+  MistakeFinder(const DecisionPoint& point, const sim::Choice& choice)
+      : point_(point),
         choice_(choice),
-        message_(turn.message),
-        state_(turn.before.hard_state),
+        message_(point.message),
+        state_(point.before.hard_state),
         is_stale_(message_.term < state_.term) {}
 
   // REQUIRES: the answer to `prompt` is wrong.
@@ -81,8 +81,8 @@ class MistakeFinder {
     if (prompt.field == &sim::Choice::deletes) return in_deletion();
     if (prompt.field == &sim::Choice::commit) return in_commit();
     if (prompt.field == &sim::Choice::next)
-      return choice_.next > turn_.right.next ? Kind::RetriesSame : Kind::RetriesEarlier;
-    return turn_.kind == Turn::Kind::VoteRequest ? in_vote() : in_reply();
+      return choice_.next > point_.right.next ? Kind::RetriesSame : Kind::RetriesEarlier;
+    return point_.kind == DecisionPoint::Kind::VoteRequest ? in_vote() : in_reply();
   }
 
  private:
@@ -97,12 +97,12 @@ class MistakeFinder {
   Kind in_role() const {
     const auto role = static_cast<Role>(choice_.role);
     if (role == Role::Follower) return Kind::GivesUp;
-    if (message_.term > state_.term && choice_.term == turn_.right.term)
+    if (message_.term > state_.term && choice_.term == point_.right.term)
       return role == Role::Leader ? Kind::LeadsNewTerm : Kind::CarriesVotesOver;
-    if (role != turn_.before.soft_state.role)
+    if (role != point_.before.soft_state.role)
       return is_stale_ && !message_.reject ? Kind::CountsOldVote : Kind::LeadsEarly;
     if (message_.term > state_.term) return in_term();
-    return turn_.kind == Turn::Kind::VoteReply ? Kind::LeadsLate : Kind::KeepsCampaigning;
+    return point_.kind == DecisionPoint::Kind::VoteReply ? Kind::LeadsLate : Kind::KeepsCampaigning;
   }
 
   // A reply carries currentTerm, so granting a stale request casts a vote in the present term.
@@ -110,7 +110,7 @@ class MistakeFinder {
     if (choice_.accepts == 0) return Kind::RefusesVote;
     if (message_.term <= state_.term && state_.vote != raft::kNone && state_.vote != message_.from)
       return Kind::VotesTwice;
-    const raft::Status& mine = turn_.before;
+    const raft::Status& mine = point_.before;
     if (std::pair(message_.log_term, message_.index) >= std::pair(mine.last_term, mine.last_index))
       return Kind::WastesVote;
     return message_.index > mine.last_index ? Kind::VotesForLongerLog : Kind::VotesForLogBehind;
@@ -119,24 +119,24 @@ class MistakeFinder {
   Kind in_reply() const {
     if (choice_.accepts == 0) return Kind::RejectsMatch;
     if (is_stale_) return Kind::AcceptsOldLeader;
-    return message_.index > turn_.before.last_index ? Kind::AcceptsGap : Kind::AcceptsOtherTerm;
+    return message_.index > point_.before.last_index ? Kind::AcceptsGap : Kind::AcceptsOtherTerm;
   }
 
   Kind in_deletion() const {
-    if (turn_.right.deletes == 0) return Kind::DeletesNeedlessly;
+    if (point_.right.deletes == 0) return Kind::DeletesNeedlessly;
     return choice_.deletes == 0 ? Kind::KeepsConflict : Kind::KeepsTail;
   }
 
   Kind in_commit() const {
-    if (choice_.commit < turn_.right.commit) return Kind::CommitsLate;
+    if (choice_.commit < point_.right.commit) return Kind::CommitsLate;
     const raft::Index chosen(static_cast<std::uint64_t>(choice_.commit));
-    if (turn_.kind == Turn::Kind::Append)
+    if (point_.kind == DecisionPoint::Kind::Append)
       return chosen > message_.commit ? Kind::CommitsBeforeLeader : Kind::CommitsUnconfirmed;
     if (is_stale_ && chosen <= message_.index) return Kind::CountsOldReply;
-    return chosen > turn_.on_majority ? Kind::CommitsOnMinority : Kind::CommitsOldTerm;
+    return chosen > point_.on_majority ? Kind::CommitsOnMinority : Kind::CommitsOldTerm;
   }
 
-  const Turn& turn_;
+  const DecisionPoint& point_;
   const sim::Choice& choice_;
   const raft::Message& message_;
   raft::HardState state_;
@@ -149,16 +149,17 @@ const MistakeText& text_of(MistakeKind kind) { return kMistakeTexts.at(static_ca
 
 bool is_dangerous(MistakeKind kind) { return text_of(kind).rule != nullptr; }
 
-std::vector<MistakeKind> mistakes_in(const Turn& turn, const sim::Choice& choice) {
+std::vector<MistakeKind> mistakes_in(const DecisionPoint& point, const sim::Choice& choice) {
   std::vector<MistakeKind> mistakes;
-  for (const Prompt& prompt : turn.prompts) {
-    if (!applies(turn, prompt, choice) || choice.*prompt.field == turn.right.*prompt.field) continue;
+  for (const Prompt& prompt : point.prompts) {
+    if (!applies(point, prompt, choice) || choice.*prompt.field == point.right.*prompt.field) continue;
     // A question that only a wrong answer raises is part of that mistake. But a leader that should have stepped down
     // does more than miss a term if it commits.
-    const bool commits = turn.kind == Turn::Kind::AppendReply && prompt.field == &sim::Choice::commit &&
-                         std::cmp_greater(choice.commit, turn.before.hard_state.commit.value());
-    if (applies(turn, prompt, turn.right) || commits)
-      mistakes.push_back(MistakeFinder(turn, choice).in(prompt));
+    const bool commits = point.kind == DecisionPoint::Kind::AppendReply &&
+                         prompt.field == &sim::Choice::commit &&
+                         std::cmp_greater(choice.commit, point.before.hard_state.commit.value());
+    if (applies(point, prompt, point.right) || commits)
+      mistakes.push_back(MistakeFinder(point, choice).in(prompt));
   }
   mistakes.erase(std::unique(mistakes.begin(), mistakes.end()), mistakes.end());
   const auto rank = [](MistakeKind kind) {

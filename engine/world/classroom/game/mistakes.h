@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "classroom/game/turn.h"
+#include "classroom/game/decision_point.h"
 
 namespace raftarium::classroom {
 
@@ -61,14 +61,15 @@ bool is_dangerous(MistakeKind kind);
 
 // The dangerous mistakes come first, and among them those that the simulated server can make. Empty if the choice is
 // right. REQUIRES: is_complete().
-std::vector<MistakeKind> mistakes_in(const Turn& turn, const sim::Choice& choice);
+std::vector<MistakeKind> mistakes_in(const DecisionPoint& point, const sim::Choice& choice);
 
 // The paper's cluster, in which every server makes this mistake whenever it can. REQUIRES: is_dangerous().
 sim::WorldConfig cluster_that_makes(MistakeKind kind);
 
 // Sentences on the facts that keep the dangerous mistakes of `choice` from doing harm. They are read from the cluster
 // just after the server has done as chosen. Empty if no such fact protects against the first mistake. They prove
-// nothing about later faults, so search for harm first. REQUIRES: `turn` is turn_of(world), and is_complete().
-std::string what_saved(const sim::World& world, const Turn& turn, const sim::Choice& choice);
+// nothing about later faults, so search for harm first. REQUIRES: `point` is decision_point_of(world), and
+// is_complete().
+std::string what_saved(const sim::World& world, const DecisionPoint& point, const sim::Choice& choice);
 
 }  // namespace raftarium::classroom

@@ -13,22 +13,22 @@ namespace {
 class Safeguards {
  public:
   // `after`: one step later than `before`, when the player has handled the message as chosen.
-  Safeguards(const sim::World& before, const sim::World& after, const Turn& turn)
+  Safeguards(const sim::World& before, const sim::World& after, const DecisionPoint& point)
       : before_(before),
         after_(after),
-        turn_(turn),
-        you_(turn.message.to),
-        sender_(turn.message.from),
-        voters_(turn.before.conf_state.voters.begin(), turn.before.conf_state.voters.end()),
+        point_(point),
+        you_(point.message.to),
+        sender_(point.message.from),
+        voters_(point.before.conf_state.voters.begin(), point.before.conf_state.voters.end()),
         now_(status(you_)) {}
 
   // Returns an empty text if nothing protects against the mistake.
   std::string against(MistakeKind kind) const {
     if (const char* limit = text_of(kind).limit)
       return base::text("The simulated server ", limit, ", whatever you answer.");
-    if (turn_.kind == Turn::Kind::VoteRequest) return of_vote();
-    if (turn_.kind == Turn::Kind::VoteReply) return of_leader(you_);
-    if (turn_.kind == Turn::Kind::AppendReply) return of_commit();
+    if (point_.kind == DecisionPoint::Kind::VoteRequest) return of_vote();
+    if (point_.kind == DecisionPoint::Kind::VoteReply) return of_leader(you_);
+    if (point_.kind == DecisionPoint::Kind::AppendReply) return of_commit();
     if (now_.soft_state.role != raft::Role::Follower)
       return "Only a follower takes entries, so your server ignored the request.";
     switch (kind) {
@@ -65,7 +65,7 @@ class Safeguards {
   bool has(NodeId server, raft::EntryId entry) const {
     return !entry.term.is_zero() && entry_of(after_, server, entry.index) == entry;
   }
-  bool has_committed() const { return now_.hard_state.commit > turn_.before.hard_state.commit; }
+  bool has_committed() const { return now_.hard_state.commit > point_.before.hard_state.commit; }
   bool is(NodeId server, raft::Role role, raft::Term term) const {
     const member::Member& member = after_.member(server);
     return member.running() && member.node().role() == role && member.node().term() == term;
@@ -137,7 +137,7 @@ class Safeguards {
     const std::string name = after_.name(sender_);
     if (!is(sender_, raft::Role::Leader, now_.hard_state.term))
       return name + " no longer leads, so it does not count your reply.";
-    const Index confirmed = turn_.message.index + turn_.message.entries.size();
+    const Index confirmed = point_.message.index + point_.message.entries.size();
     if (status(sender_).hard_state.commit >= confirmed)
       return base::text(name, " had already committed entry ", confirmed,
                         ", so it did not rely on your copy.");
@@ -149,11 +149,11 @@ class Safeguards {
 
   std::string of_deletion() const {
     const auto old_entry = [&](Index index) { return entry_of(before_, you_, index); };
-    const Index last = turn_.before.last_index;
-    Index first = turn_.unconfirmed;
+    const Index last = point_.before.last_index;
+    Index first = point_.unconfirmed;
     while (first <= last && has(you_, old_entry(first))) ++first;
     if (first > last) {
-      if (turn_.unconfirmed > last || last > turn_.before.hard_state.commit)
+      if (point_.unconfirmed > last || last > point_.before.hard_state.commit)
         return "Your log lost no entry.";
       return base::text("Your log is committed through entry ", last,
                         ", and the simulated server never deletes a committed entry.");
@@ -168,8 +168,8 @@ class Safeguards {
 
   std::string of_commit() const {
     const Index commit = now_.hard_state.commit;
-    if (commit == now_.last_index && std::cmp_equal(commit.value(), turn_.right.commit) &&
-        turn_.message.commit > commit)
+    if (commit == now_.last_index && std::cmp_equal(commit.value(), point_.right.commit) &&
+        point_.message.commit > commit)
       return base::text("Your log ends at index ", commit, ", so it had no unconfirmed entry to apply.");
     if (has_committed()) return of_entry(entry_of(after_, you_, commit));
     return base::text("The simulated server found nothing new in this message, and left commitIndex at ",
@@ -178,7 +178,7 @@ class Safeguards {
 
   const sim::World& before_;
   const sim::World& after_;
-  const Turn& turn_;
+  const DecisionPoint& point_;
   NodeId you_;
   NodeId sender_;
   std::vector<NodeId> voters_;
@@ -187,14 +187,14 @@ class Safeguards {
 
 }  // namespace
 
-std::string what_saved(const sim::World& world, const Turn& turn, const sim::Choice& choice) {
+std::string what_saved(const sim::World& world, const DecisionPoint& point, const sim::Choice& choice) {
   sim::World after = world;
-  if (!after.apply(enforced(turn, choice))) return {};
+  if (!after.apply(enforced(point, choice))) return {};
   after.step();
   if (!after.violations().empty()) return {};
-  const Safeguards safeguards(world, after, turn);
+  const Safeguards safeguards(world, after, point);
   std::string all;
-  for (const MistakeKind kind : mistakes_in(turn, choice)) {
+  for (const MistakeKind kind : mistakes_in(point, choice)) {
     const std::string fact = is_dangerous(kind) ? safeguards.against(kind) : "";
     if (fact.empty()) break;
     if (!all.contains(fact)) all += (all.empty() ? "" : " ") + fact;

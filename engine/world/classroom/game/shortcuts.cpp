@@ -9,74 +9,75 @@ namespace raftarium::classroom {
 
 namespace {
 
-bool is_in(const Turn& turn, Situation situation) {
-  return std::any_of(turn.prompts.begin(), turn.prompts.end(), [&](const Prompt& prompt) {
-    return prompt.situation == situation && applies(turn, prompt, turn.right);
+bool is_in(const DecisionPoint& point, Situation situation) {
+  return std::any_of(point.prompts.begin(), point.prompts.end(), [&](const Prompt& prompt) {
+    return prompt.situation == situation && applies(point, prompt, point.right);
   });
 }
 
-void say_yes(const Turn& turn, sim::Choice& choice) {
+void say_yes(const DecisionPoint& point, sim::Choice& choice) {
   choice.accepts = 1;
-  if (turn.kind == Turn::Kind::VoteReply && turn.before.soft_state.role == raft::Role::Candidate)
+  if (point.kind == DecisionPoint::Kind::VoteReply && point.before.soft_state.role == raft::Role::Candidate)
     choice.role = static_cast<std::int64_t>(raft::Role::Leader);
-  if (turn.kind == Turn::Kind::AppendReply)
-    choice.commit = static_cast<std::int64_t>(turn.message.index.value());
+  if (point.kind == DecisionPoint::Kind::AppendReply)
+    choice.commit = static_cast<std::int64_t>(point.message.index.value());
 }
 
-void say_no(const Turn& turn, sim::Choice& choice) {
+void say_no(const DecisionPoint& point, sim::Choice& choice) {
   choice.accepts = 0;
-  if (is_in(turn, Situation::Wins)) choice.role = static_cast<std::int64_t>(raft::Role::Candidate);
-  choice.commit = static_cast<std::int64_t>(turn.before.hard_state.commit.value());
+  if (is_in(point, Situation::Wins)) choice.role = static_cast<std::int64_t>(raft::Role::Candidate);
+  choice.commit = static_cast<std::int64_t>(point.before.hard_state.commit.value());
 }
 
-void vote_by_length(const Turn& turn, sim::Choice& choice) {
-  if (is_in(turn, Situation::LongerButOlder)) choice.accepts = 1;
+void vote_by_length(const DecisionPoint& point, sim::Choice& choice) {
+  if (is_in(point, Situation::LongerButOlder)) choice.accepts = 1;
 }
 
-void vote_twice(const Turn& turn, sim::Choice& choice) {
-  const raft::Status& mine = turn.before;
-  const bool is_up_to_date = raft::Rules::is_up_to_date({turn.message.log_term, turn.message.index},
+void vote_twice(const DecisionPoint& point, sim::Choice& choice) {
+  const raft::Status& mine = point.before;
+  const bool is_up_to_date = raft::Rules::is_up_to_date({point.message.log_term, point.message.index},
                                                         {mine.last_term, mine.last_index});
-  if (is_in(turn, Situation::VoteTaken) && is_up_to_date) choice.accepts = 1;
+  if (is_in(point, Situation::VoteTaken) && is_up_to_date) choice.accepts = 1;
 }
 
-void overlook_old_term(const Turn& turn, sim::Choice& choice) {
-  if (turn.message.term < turn.before.hard_state.term && !turn.message.reject) say_yes(turn, choice);
+void overlook_old_term(const DecisionPoint& point, sim::Choice& choice) {
+  if (point.message.term < point.before.hard_state.term && !point.message.reject) say_yes(point, choice);
 }
 
-void match_by_index(const Turn& turn, sim::Choice& choice) {
-  if (is_in(turn, Situation::OtherTerm)) choice.accepts = 1;
+void match_by_index(const DecisionPoint& point, sim::Choice& choice) {
+  if (is_in(point, Situation::OtherTerm)) choice.accepts = 1;
 }
 
-void delete_always(const Turn& turn, sim::Choice& choice) {
-  if (is_in(turn, Situation::NoConflict)) choice.deletes = 1;
+void delete_always(const DecisionPoint& point, sim::Choice& choice) {
+  if (is_in(point, Situation::NoConflict)) choice.deletes = 1;
 }
 
-void delete_never(const Turn& /*turn*/, sim::Choice& choice) { choice.deletes = 0; }
+void delete_never(const DecisionPoint& /*point*/, sim::Choice& choice) { choice.deletes = 0; }
 
-void commit_by_majority(const Turn& turn, sim::Choice& choice) {
-  if (is_in(turn, Situation::OldTerm)) choice.commit = static_cast<std::int64_t>(turn.on_majority.value());
+void commit_by_majority(const DecisionPoint& point, sim::Choice& choice) {
+  if (is_in(point, Situation::OldTerm))
+    choice.commit = static_cast<std::int64_t>(point.on_majority.value());
 }
 
 constexpr std::array<Shortcut, 9> kShortcuts{
-    {{"the longest log wins", only(Turn::Kind::VoteRequest), vote_by_length},
-     {"a vote may be given twice", only(Turn::Kind::VoteRequest), vote_twice},
-     {"an old term does no harm", only(Turn::Kind::VoteReply) | only(Turn::Kind::Append),
+    {{"the longest log wins", only(DecisionPoint::Kind::VoteRequest), vote_by_length},
+     {"a vote may be given twice", only(DecisionPoint::Kind::VoteRequest), vote_twice},
+     {"an old term does no harm", only(DecisionPoint::Kind::VoteReply) | only(DecisionPoint::Kind::Append),
       overlook_old_term},
-     {"the index alone shows a match", only(Turn::Kind::Append), match_by_index},
-     {"new entries replace all later ones", only(Turn::Kind::Append), delete_always},
-     {"nothing is ever deleted", only(Turn::Kind::Append), delete_never},
-     {"a majority means committed", only(Turn::Kind::AppendReply), commit_by_majority},
-     {"always yes", kEveryTurn, say_yes},
-     {"always no", kEveryTurn, say_no}}};
+     {"the index alone shows a match", only(DecisionPoint::Kind::Append), match_by_index},
+     {"new entries replace all later ones", only(DecisionPoint::Kind::Append), delete_always},
+     {"nothing is ever deleted", only(DecisionPoint::Kind::Append), delete_never},
+     {"a majority means committed", only(DecisionPoint::Kind::AppendReply), commit_by_majority},
+     {"always yes", kEveryDecision, say_yes},
+     {"always no", kEveryDecision, say_no}}};
 
 }  // namespace
 
-bool Shortcut::errs_in(const Turn& turn) const {
-  if ((about & only(turn.kind)) == 0) return false;
-  sim::Choice choice = turn.right;
-  apply(turn, choice);
-  return first_mistake(turn, choice) != nullptr;
+bool Shortcut::errs_in(const DecisionPoint& point) const {
+  if ((about & only(point.kind)) == 0) return false;
+  sim::Choice choice = point.right;
+  apply(point, choice);
+  return first_mistake(point, choice) != nullptr;
 }
 
 std::span<const Shortcut> shortcuts() { return kShortcuts; }

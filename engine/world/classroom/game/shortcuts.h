@@ -3,22 +3,22 @@
 
 #include <span>
 
-#include "classroom/game/turn.h"
+#include "classroom/game/decision_point.h"
 
 namespace raftarium::classroom {
 
-// A bit for each Turn::Kind.
-using TurnKinds = unsigned;
-constexpr TurnKinds only(Turn::Kind kind) { return 1U << static_cast<unsigned>(kind); }
-inline constexpr TurnKinds kEveryTurn = 0b1111;
+// A bit for each DecisionPoint::Kind.
+using DecisionKinds = unsigned;
+constexpr DecisionKinds only(DecisionPoint::Kind kind) { return 1U << static_cast<unsigned>(kind); }
+inline constexpr DecisionKinds kEveryDecision = 0b1111;
 
 struct Shortcut {
   const char* name;  // "the longest log wins"
-  TurnKinds about;
+  DecisionKinds about;
   // Changes the right answer as the shortcut would. Its follower knows all other rules.
-  void (*apply)(const Turn& turn, sim::Choice& choice);
+  void (*apply)(const DecisionPoint& point, sim::Choice& choice);
 
-  bool errs_in(const Turn& turn) const;
+  bool errs_in(const DecisionPoint& point) const;
 };
 std::span<const Shortcut> shortcuts();
 

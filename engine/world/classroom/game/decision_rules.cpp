@@ -2,7 +2,7 @@
 
 #include <array>
 
-#include "classroom/game/turn.h"
+#include "classroom/game/decision_point.h"
 
 namespace raftarium::classroom {
 

@@ -1,9 +1,9 @@
 #pragma once
-// What the files about turns share. Private to classroom/.
+// What the files about decisions share. Private to classroom/.
 
 #include <vector>
 
-#include "classroom/game/turn.h"
+#include "classroom/game/decision_point.h"
 
 namespace raftarium::classroom {
 
@@ -16,7 +16,7 @@ struct Handling {
   const raft::Decision* by(raft::Rule rule) const;
 };
 
-// Adds the questions, and explains their right answers. REQUIRES: all other fields of the turn are set.
-void add_prompts(Turn& turn, const Handling& handling, const sim::World& world);
+// Adds the questions, and explains their right answers. REQUIRES: all other fields of the decision are set.
+void add_prompts(DecisionPoint& point, const Handling& handling, const sim::World& world);
 
 }  // namespace raftarium::classroom

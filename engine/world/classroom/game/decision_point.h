@@ -1,10 +1,10 @@
 #pragma once
-// Turn: a message that a student handles in a server's place. The right answer is what the core does with it, on a copy
-// of the world.
+// DecisionPoint: a message that a student handles in a server's place. The right answer is what the core does with it,
+// on a copy of the world.
 //
-//   if (const auto turn = turn_of(timeline.world(), player)) {   // before each step
-//     ...                                                        // show turn->prompts, and get a choice
-//     timeline.act(recorded(*turn, choice));
+//   if (const auto point = decision_point_of(timeline.world(), player)) {   // before each step
+//     ...                                                                   // show point->prompts, and get a choice
+//     timeline.act(recorded(*point, choice));
 //   }
 
 #include <cstddef>
@@ -56,7 +56,7 @@ const MissedRule& missed_in(Situation situation);
 // The rule by which the core decides there.
 raft::Rule rule_of(Situation situation);
 
-// One question of a turn.
+// One question of a decision.
 struct Prompt {
   struct Option {
     std::int64_t value = 0;
@@ -73,7 +73,7 @@ struct Prompt {
 
 inline constexpr std::uint64_t kShownEntries = 10;  // of a log; they fit a phone
 
-struct Turn {
+struct DecisionPoint {
   enum class Kind : std::uint8_t { VoteRequest, VoteReply, Append, AppendReply };
   Kind kind = Kind::VoteRequest;
   std::uint64_t id = 0;  // of the message in flight
@@ -92,26 +92,26 @@ struct Turn {
 // Why nobody can play a server of this cluster, as a sentence. Empty if one can.
 std::string why_unplayable(const sim::WorldConfig& cluster);
 
-// The turn that the world's next step would take. Returns nullopt if no message reaches `player` in that step, if the
-// message is routine, or if Figure 2 alone does not say what to do with it. REQUIRES: why_unplayable() is empty.
-std::optional<Turn> turn_of(const sim::World& world, raft::NodeId player);
+// The decision that the world's next step would take. Returns nullopt if no message reaches `player` in that step, if
+// the message is routine, or if Figure 2 alone does not say what to do with it. REQUIRES: why_unplayable() is empty.
+std::optional<DecisionPoint> decision_point_of(const sim::World& world, raft::NodeId player);
 // True if nothing new is asked, as by a heartbeat that comes again.
-bool repeats(const Turn& turn, const Turn& earlier);
+bool repeats(const DecisionPoint& point, const DecisionPoint& earlier);
 
 // False if earlier answers make the question needless: a server that rejects entries deletes none.
-bool applies(const Turn& turn, const Prompt& prompt, const sim::Choice& choice);
-bool is_complete(const Turn& turn, const sim::Choice& choice);
+bool applies(const DecisionPoint& point, const Prompt& prompt, const sim::Choice& choice);
+bool is_complete(const DecisionPoint& point, const sim::Choice& choice);
 // The first question that is answered wrongly or not at all. Returns null if the choice is right.
-const Prompt* first_mistake(const Turn& turn, const sim::Choice& choice);
+const Prompt* first_mistake(const DecisionPoint& point, const sim::Choice& choice);
 // The question that teaches most, to explain a right answer.
-const Prompt& main_prompt(const Turn& turn);
+const Prompt& main_prompt(const DecisionPoint& point);
 
 // The action that records a choice with its verdict. It has no effect.
-sim::Command recorded(const Turn& turn, const sim::Choice& choice);
+sim::Command recorded(const DecisionPoint& point, const sim::Choice& choice);
 // The action that makes the server do as chosen.
-sim::Command enforced(const Turn& turn, const sim::Choice& choice);
-// What the server then does, in the fields of the turn's prompts. It never lowers its term or its commitIndex, so this
-// may differ from `choice`. REQUIRES: `turn` is turn_of(world).
-sim::Choice outcome_of(const sim::World& world, const Turn& turn, const sim::Choice& choice);
+sim::Command enforced(const DecisionPoint& point, const sim::Choice& choice);
+// What the server then does, in the fields of the decision's prompts. It never lowers its term or its commitIndex, so
+// this may differ from `choice`. REQUIRES: `point` is decision_point_of(world).
+sim::Choice outcome_of(const sim::World& world, const DecisionPoint& point, const sim::Choice& choice);
 
 }  // namespace raftarium::classroom

@@ -9,18 +9,19 @@
 
 namespace raftarium::viz {
 
-// Between two turns: the server's state and the end of its log.
+// Between two decisions: the server's state and the end of its log.
 Card state_card(const sim::World& world, raft::NodeId player);
 // With the answers that are chosen so far.
-Card turn_card(const classroom::Turn& turn, const sim::Choice& choice, const sim::Names& names);
+Card decision_card(const classroom::DecisionPoint& point, const sim::Choice& choice,
+                   const sim::Names& names);
 // Marks the answers of a turn_card(), and explains them.
-void add_verdict(const classroom::Turn& turn, const sim::Choice& choice, const sim::WorldConfig& cluster,
-                 Card& card);
+void add_verdict(const classroom::DecisionPoint& point, const sim::Choice& choice,
+                 const sim::WorldConfig& cluster, Card& card);
 // `choice` after a click on Card::choices[index].
-sim::Choice with_answer(const classroom::Turn& turn, sim::Choice choice, std::size_t index);
+sim::Choice with_answer(const classroom::DecisionPoint& point, sim::Choice choice, std::size_t index);
 
 // Names the rules that were missed. Its choices lead to their lessons, in the order of classroom::missed_rules().
-Card summary_card(const std::vector<classroom::PlayedTurn>& played);
-std::size_t right_turns(const std::vector<classroom::PlayedTurn>& played);
+Card summary_card(const std::vector<classroom::PlayedPoint>& played);
+std::size_t right_decisions(const std::vector<classroom::PlayedPoint>& played);
 
 }  // namespace raftarium::viz

@@ -1,13 +1,13 @@
-// Finds turns, and judges the answers.
+// Finds decisions, and judges the answers.
 
-#include "classroom/game/turn.h"
+#include "classroom/game/decision_point.h"
 
 #include <algorithm>
 #include <functional>
 #include <tuple>
 #include <utility>
 
-#include "classroom/game/turn_parts.h"
+#include "classroom/game/decision_parts.h"
 #include "lab/timeline/decisions.h"
 
 namespace raftarium::classroom {
@@ -18,27 +18,27 @@ using raft::Index;
 using raft::Role;
 using raft::Rule;
 
-std::optional<Turn::Kind> turn_kind_of(raft::MessageType type) {
+std::optional<DecisionPoint::Kind> decision_kind_of(raft::MessageType type) {
   switch (type) {
     case raft::MessageType::MsgVote:
-      return Turn::Kind::VoteRequest;
+      return DecisionPoint::Kind::VoteRequest;
     case raft::MessageType::MsgVoteResp:
-      return Turn::Kind::VoteReply;
+      return DecisionPoint::Kind::VoteReply;
     case raft::MessageType::MsgApp:
-      return Turn::Kind::Append;
+      return DecisionPoint::Kind::Append;
     case raft::MessageType::MsgAppResp:
-      return Turn::Kind::AppendReply;
+      return DecisionPoint::Kind::AppendReply;
     default:
       return std::nullopt;
   }
 }
 
 // Needs no copy of the world, and is true for most messages.
-bool is_routine(const raft::Message& message, Turn::Kind kind, const member::Member& player) {
+bool is_routine(const raft::Message& message, DecisionPoint::Kind kind, const member::Member& player) {
   const raft::RawNode& node = player.node();
-  if (message.term > node.term() || kind == Turn::Kind::VoteRequest) return false;
-  if (kind == Turn::Kind::VoteReply) return node.role() != Role::Candidate;
-  if (kind == Turn::Kind::AppendReply) {
+  if (message.term > node.term() || kind == DecisionPoint::Kind::VoteRequest) return false;
+  if (kind == DecisionPoint::Kind::VoteReply) return node.role() != Role::Candidate;
+  if (kind == DecisionPoint::Kind::AppendReply) {
     return node.role() != Role::Leader ||
            (message.reject ? message.term < node.term() : message.index <= node.commit());
   }
@@ -48,15 +48,15 @@ bool is_routine(const raft::Message& message, Turn::Kind kind, const member::Mem
 }
 
 // Takes the next step. Returns nullopt unless it hands this message to the player, and no other.
-std::optional<Handling> handle_on_copy(sim::World world, const Turn& turn) {
-  const raft::NodeId player = turn.message.to;
+std::optional<Handling> handle_on_copy(sim::World world, const DecisionPoint& point) {
+  const raft::NodeId player = point.message.to;
   lab::DecisionLog log;
   world.stop_digesting();
   log.observe_step(world, world, [&] { world.step(); });
   bool has_arrived = false;
   for (const sim::Event& event : world.events()) {
     if (event.kind != sim::Event::Kind::Delivered || event.node != player) continue;
-    if (event.message_id != turn.id) return std::nullopt;
+    if (event.message_id != point.id) return std::nullopt;
     has_arrived = true;
   }
   if (!has_arrived || !world.member(player).running()) return std::nullopt;
@@ -79,61 +79,61 @@ const raft::ProgressView* progress_in(const raft::Status& status, raft::NodeId p
   return found == status.progress.end() ? nullptr : &*found;
 }
 
-// With all fields, whether or not the turn asks for them.
-sim::Choice choice_made(const Turn& turn, const Handling& handling) {
+// With all fields, whether or not the decision asks for them.
+sim::Choice choice_made(const DecisionPoint& point, const Handling& handling) {
   const raft::Status& after = handling.after;
   const raft::Decision* reply =
-      handling.by(turn.kind == Turn::Kind::VoteRequest ? Rule::Vote : Rule::AppendConsistency);
-  const raft::ProgressView* sender = progress_in(after, turn.message.from);
+      handling.by(point.kind == DecisionPoint::Kind::VoteRequest ? Rule::Vote : Rule::AppendConsistency);
+  const raft::ProgressView* sender = progress_in(after, point.message.from);
   const bool deletes = handling.by(Rule::AppendConflict) != nullptr;
   return {.term = as_field(after.hard_state.term),
           .role = static_cast<std::int64_t>(after.soft_state.role),
           .accepts = reply != nullptr && reply->taken ? 1 : 0,
-          .deletes = deletes ? as_field(turn.before.last_index) + 1 - as_field(turn.unconfirmed) : 0,
+          .deletes = deletes ? as_field(point.before.last_index) + 1 - as_field(point.unconfirmed) : 0,
           .commit = as_field(after.hard_state.commit),
           .next = sender != nullptr ? as_field(sender->next) : sim::Choice::kOpen};
 }
 
-sim::Choice only_asked(const Turn& turn, const sim::Choice& choice) {
+sim::Choice only_asked(const DecisionPoint& point, const sim::Choice& choice) {
   sim::Choice asked;
-  for (const Prompt& prompt : turn.prompts) {
-    if (applies(turn, prompt, asked)) asked.*prompt.field = choice.*prompt.field;
+  for (const Prompt& prompt : point.prompts) {
+    if (applies(point, prompt, asked)) asked.*prompt.field = choice.*prompt.field;
   }
   return asked;
 }
 
-void add_log(Turn& turn, const raft::RawNode& node) {
-  const raft::Message& message = turn.message;
-  const Index last = turn.before.last_index;
+void add_log(DecisionPoint& point, const raft::RawNode& node) {
+  const raft::Message& message = point.message;
+  const Index last = point.before.last_index;
   Index end = last;
-  if (turn.kind == Turn::Kind::Append) {
-    turn.unconfirmed = std::min(message.index, last) + 1;
+  if (point.kind == DecisionPoint::Kind::Append) {
+    point.unconfirmed = std::min(message.index, last) + 1;
     for (const raft::Entry& entry : message.entries) {
-      if (entry.index == turn.unconfirmed && node.term_of(entry.index).term == entry.term)
-        ++turn.unconfirmed;
+      if (entry.index == point.unconfirmed && node.term_of(entry.index).term == entry.term)
+        ++point.unconfirmed;
     }
-    end = std::min(std::max(last, message.index + message.entries.size()), turn.unconfirmed + 3);
+    end = std::min(std::max(last, message.index + message.entries.size()), point.unconfirmed + 3);
   }
-  if (turn.kind == Turn::Kind::AppendReply && turn.before.soft_state.role == Role::Leader) {
+  if (point.kind == DecisionPoint::Kind::AppendReply && point.before.soft_state.role == Role::Leader) {
     std::vector<Index> matches;
-    for (const raft::ProgressView& peer : turn.before.progress) {
+    for (const raft::ProgressView& peer : point.before.progress) {
       const bool is_news = peer.id == message.from && !message.reject && message.index > peer.match;
       if (!peer.is_learner) matches.push_back(is_news ? std::min(message.index, last) : peer.match);
     }
     std::sort(matches.begin(), matches.end(), std::greater<>());
-    if (!matches.empty()) turn.on_majority = matches[matches.size() / 2];
-    end = std::min(last, std::max(message.index, turn.on_majority) + 2);
+    if (!matches.empty()) point.on_majority = matches[matches.size() / 2];
+    end = std::min(last, std::max(message.index, point.on_majority) + 2);
   }
-  turn.first_shown = std::max(turn.before.first_index,
-                              Index(end.value() > kShownEntries ? end.value() - kShownEntries + 1 : 1));
-  for (Index index = turn.first_shown; index <= std::min(last, end); ++index)
-    turn.log.push_back(node.term_of(index).term);
+  point.first_shown = std::max(point.before.first_index,
+                               Index(end.value() > kShownEntries ? end.value() - kShownEntries + 1 : 1));
+  for (Index index = point.first_shown; index <= std::min(last, end); ++index)
+    point.log.push_back(node.term_of(index).term);
 }
 
 // False for joint configurations, leases, compacted entries and the like, and if the card cannot show all that matters.
-bool follows_from_figure_2(const Turn& turn, const Handling& handling) {
-  const raft::Status& before = turn.before;
-  const raft::Message& message = turn.message;
+bool follows_from_figure_2(const DecisionPoint& point, const Handling& handling) {
+  const raft::Status& before = point.before;
+  const raft::Message& message = point.message;
   const raft::ConfState& cluster = before.conf_state;
   if (!cluster.voters_outgoing.empty() || !cluster.has_voter(before.id) ||
       !cluster.has_voter(message.from) || before.soft_state.role == Role::PreCandidate)
@@ -143,20 +143,20 @@ bool follows_from_figure_2(const Turn& turn, const Handling& handling) {
     if (handling.by(rule) != nullptr) return false;
   }
   const auto is_shown = [&](Index index) {
-    return index >= turn.first_shown || (index.is_zero() && turn.first_shown == Index(1));
+    return index >= point.first_shown || (index.is_zero() && point.first_shown == Index(1));
   };
   const raft::HardState& after = handling.after.hard_state;
-  if (turn.kind == Turn::Kind::Append) {
+  if (point.kind == DecisionPoint::Kind::Append) {
     const raft::Decision* commit = handling.by(Rule::AppendCommit);
     const Index by_figure_2 = std::min(message.commit, message.index + message.entries.size());
     return is_shown(message.index) &&
            (commit == nullptr || after.commit == std::max(by_figure_2, before.hard_state.commit));
   }
-  if (turn.kind != Turn::Kind::AppendReply || message.term != before.hard_state.term) return true;
+  if (point.kind != DecisionPoint::Kind::AppendReply || message.term != before.hard_state.term) return true;
   const raft::Decision* news = handling.by(message.reject ? Rule::AppendFailed : Rule::AppendSucceeded);
   // Its own entries count only once they are synced.
   return news != nullptr && news->taken && progress_in(before, before.id)->match == before.last_index &&
-         (turn.on_majority <= before.hard_state.commit || is_shown(turn.on_majority));
+         (point.on_majority <= before.hard_state.commit || is_shown(point.on_majority));
 }
 
 }  // namespace
@@ -175,63 +175,63 @@ std::string why_unplayable(const sim::WorldConfig& cluster) {
   return {};
 }
 
-std::optional<Turn> turn_of(const sim::World& world, raft::NodeId player) {
+std::optional<DecisionPoint> decision_point_of(const sim::World& world, raft::NodeId player) {
   if (player.value() > world.config().members || world.process(player) != sim::ProcessState::Running)
     return std::nullopt;
   const member::Member& member = world.member(player);
   for (const auto& [id, flight] : world.flights()) {
     if (flight.message.to != player || flight.deliver_us > world.next_due_us()) continue;
-    const std::optional<Turn::Kind> kind = turn_kind_of(flight.message.type);
+    const std::optional<DecisionPoint::Kind> kind = decision_kind_of(flight.message.type);
     if (!kind || flight.fate != sim::LossReason::None || is_routine(flight.message, *kind, member))
       continue;
-    Turn turn{*kind, id, world.next_due_us(), flight.message};
-    const std::optional<Handling> handling = handle_on_copy(world, turn);
+    DecisionPoint point{*kind, id, world.next_due_us(), flight.message};
+    const std::optional<Handling> handling = handle_on_copy(world, point);
     if (!handling) continue;
-    turn.before = member.status();
-    add_log(turn, member.node());
-    if (!follows_from_figure_2(turn, *handling)) return std::nullopt;
-    turn.right = choice_made(turn, *handling);
-    add_prompts(turn, *handling, world);
-    turn.right = only_asked(turn, turn.right);
-    return turn;
+    point.before = member.status();
+    add_log(point, member.node());
+    if (!follows_from_figure_2(point, *handling)) return std::nullopt;
+    point.right = choice_made(point, *handling);
+    add_prompts(point, *handling, world);
+    point.right = only_asked(point, point.right);
+    return point;
   }
   return std::nullopt;
 }
 
-bool repeats(const Turn& turn, const Turn& earlier) {
-  const auto facts = [](const Turn& one) {
+bool repeats(const DecisionPoint& point, const DecisionPoint& earlier) {
+  const auto facts = [](const DecisionPoint& one) {
     const raft::Message& message = one.message;
     const raft::Status& state = one.before;
     return std::tuple(one.kind, message.from, message.term, message.index, message.log_term, message.commit,
                       message.entries.size(), message.reject, state.hard_state, state.soft_state.role,
                       state.last_index, state.last_term);
   };
-  return facts(turn) == facts(earlier) && turn.right == earlier.right;
+  return facts(point) == facts(earlier) && point.right == earlier.right;
 }
 
-bool applies(const Turn& turn, const Prompt& prompt, const sim::Choice& choice) {
+bool applies(const DecisionPoint& point, const Prompt& prompt, const sim::Choice& choice) {
   using sim::Choice;
   if (prompt.field == &Choice::term || prompt.field == &Choice::role || prompt.field == &Choice::accepts)
     return true;
-  if (turn.kind == Turn::Kind::Append) return choice.accepts != 0;
+  if (point.kind == DecisionPoint::Kind::Append) return choice.accepts != 0;
   return choice.role != static_cast<std::int64_t>(Role::Follower);
 }
 
-bool is_complete(const Turn& turn, const sim::Choice& choice) {
-  return std::none_of(turn.prompts.begin(), turn.prompts.end(), [&](const Prompt& prompt) {
-    return applies(turn, prompt, choice) && choice.*prompt.field == sim::Choice::kOpen;
+bool is_complete(const DecisionPoint& point, const sim::Choice& choice) {
+  return std::none_of(point.prompts.begin(), point.prompts.end(), [&](const Prompt& prompt) {
+    return applies(point, prompt, choice) && choice.*prompt.field == sim::Choice::kOpen;
   });
 }
 
-const Prompt* first_mistake(const Turn& turn, const sim::Choice& choice) {
-  for (const Prompt& prompt : turn.prompts) {
-    if (applies(turn, prompt, turn.right) && choice.*prompt.field != turn.right.*prompt.field)
+const Prompt* first_mistake(const DecisionPoint& point, const sim::Choice& choice) {
+  for (const Prompt& prompt : point.prompts) {
+    if (applies(point, prompt, point.right) && choice.*prompt.field != point.right.*prompt.field)
       return &prompt;
   }
   return nullptr;
 }
 
-const Prompt& main_prompt(const Turn& turn) {
+const Prompt& main_prompt(const DecisionPoint& point) {
   const auto weight = [](Situation situation) {
     switch (situation) {
       case Situation::CommitStays:
@@ -246,30 +246,30 @@ const Prompt& main_prompt(const Turn& turn) {
         return 4;
     }
   };
-  const Prompt* main = &turn.prompts.front();
-  for (const Prompt& prompt : turn.prompts) {
+  const Prompt* main = &point.prompts.front();
+  for (const Prompt& prompt : point.prompts) {
     const bool is_as_good = weight(prompt.situation) > weight(main->situation) ||
                             prompt.situation == main->situation;  // a later one says more
-    if (applies(turn, prompt, turn.right) && is_as_good) main = &prompt;
+    if (applies(point, prompt, point.right) && is_as_good) main = &prompt;
   }
   return *main;
 }
 
-sim::Command enforced(const Turn& turn, const sim::Choice& choice) {
-  return {.kind = sim::Command::Kind::Decide, .message = turn.id, .choice = only_asked(turn, choice)};
+sim::Command enforced(const DecisionPoint& point, const sim::Choice& choice) {
+  return {.kind = sim::Command::Kind::Decide, .message = point.id, .choice = only_asked(point, choice)};
 }
 
-sim::Command recorded(const Turn& turn, const sim::Choice& choice) {
-  sim::Command command = enforced(turn, choice);
-  command.judged = first_mistake(turn, choice) == nullptr ? sim::Judged::Right : sim::Judged::Wrong;
+sim::Command recorded(const DecisionPoint& point, const sim::Choice& choice) {
+  sim::Command command = enforced(point, choice);
+  command.judged = first_mistake(point, choice) == nullptr ? sim::Judged::Right : sim::Judged::Wrong;
   return command;
 }
 
-sim::Choice outcome_of(const sim::World& world, const Turn& turn, const sim::Choice& choice) {
+sim::Choice outcome_of(const sim::World& world, const DecisionPoint& point, const sim::Choice& choice) {
   sim::World chosen = world;
-  if (!chosen.apply(enforced(turn, choice))) return turn.right;
-  const std::optional<Handling> handling = handle_on_copy(std::move(chosen), turn);
-  return handling ? only_asked(turn, choice_made(turn, *handling)) : turn.right;
+  if (!chosen.apply(enforced(point, choice))) return point.right;
+  const std::optional<Handling> handling = handle_on_copy(std::move(chosen), point);
+  return handling ? only_asked(point, choice_made(point, *handling)) : point.right;
 }
 
 }  // namespace raftarium::classroom

@@ -1,4 +1,4 @@
-#include "viz/app/activities/turn_card.h"
+#include "viz/app/activities/decision_card.h"
 
 #include <algorithm>
 #include <array>
@@ -11,7 +11,7 @@
 namespace raftarium::viz {
 namespace {
 
-using classroom::Turn;
+using classroom::DecisionPoint;
 
 Card::Facts own_state(const raft::Status& state) {
   static constexpr std::array kRoles{"follower", "candidate", "leader", "pre-candidate"};
@@ -24,34 +24,34 @@ std::string name_or_none(raft::NodeId server, const sim::Names& names) {
   return server == raft::kNone ? "none" : names.of(server);
 }
 
-void describe_vote_request(const Turn& turn, const sim::Names& names, Card& card) {
-  const raft::Message& message = turn.message;
+void describe_vote_request(const DecisionPoint& point, const sim::Names& names, Card& card) {
+  const raft::Message& message = point.message;
   card.title += " asks for your vote.";
   card.facts[0].title = "RequestVote";
   card.facts[0].rows.insert(card.facts[0].rows.end(), {{"candidateId", names.of(message.from)},
                                                        {"lastLogIndex", base::text(message.index)},
                                                        {"lastLogTerm", base::text(message.log_term)}});
   card.facts[1].rows.insert(card.facts[1].rows.end(),
-                            {{"votedFor", name_or_none(turn.before.hard_state.vote, names)},
-                             {"last index", base::text(turn.before.last_index)},
-                             {"last term", base::text(turn.before.last_term)}});
+                            {{"votedFor", name_or_none(point.before.hard_state.vote, names)},
+                             {"last index", base::text(point.before.last_index)},
+                             {"last term", base::text(point.before.last_term)}});
 }
 
-void describe_vote_reply(const Turn& turn, const sim::Names& names, Card& card) {
-  card.title += turn.message.reject ? " refuses you its vote." : " grants you its vote.";
+void describe_vote_reply(const DecisionPoint& point, const sim::Names& names, Card& card) {
+  card.title += point.message.reject ? " refuses you its vote." : " grants you its vote.";
   card.facts[0].title = "RequestVote reply";
-  card.facts[0].rows.emplace_back("voteGranted", turn.message.reject ? "false" : "true");
-  if (turn.before.soft_state.role != raft::Role::Candidate) return;
-  card.facts[1].rows.emplace_back("servers", base::text(turn.before.conf_state.voters.size()));
-  card.facts[1].rows.emplace_back("votes so far", base::text(turn.before.votes_granted.size()));
+  card.facts[0].rows.emplace_back("voteGranted", point.message.reject ? "false" : "true");
+  if (point.before.soft_state.role != raft::Role::Candidate) return;
+  card.facts[1].rows.emplace_back("servers", base::text(point.before.conf_state.voters.size()));
+  card.facts[1].rows.emplace_back("votes so far", base::text(point.before.votes_granted.size()));
   Card::Facts voters{"votes from", {}};
-  for (const raft::NodeId voter : turn.before.votes_granted)
-    voters.rows.emplace_back("", voter == turn.before.id ? "you" : names.of(voter));
-  if (turn.before.votes_granted.size() > 1) card.facts.push_back(std::move(voters));
+  for (const raft::NodeId voter : point.before.votes_granted)
+    voters.rows.emplace_back("", voter == point.before.id ? "you" : names.of(voter));
+  if (point.before.votes_granted.size() > 1) card.facts.push_back(std::move(voters));
 }
 
-void describe_append(const Turn& turn, const sim::Names& /*names*/, Card& card) {
-  const raft::Message& message = turn.message;
+void describe_append(const DecisionPoint& point, const sim::Names& /*names*/, Card& card) {
+  const raft::Message& message = point.message;
   card.title += message.entries.empty() ? " sends a heartbeat." : " sends entries.";
   card.facts[0].title = "AppendEntries";
   card.facts[0].rows.insert(card.facts[0].rows.end(), {{"prevLogIndex", base::text(message.index)},
@@ -59,11 +59,11 @@ void describe_append(const Turn& turn, const sim::Names& /*names*/, Card& card) 
                                                        {"entries", base::text(message.entries.size())},
                                                        {"leaderCommit", base::text(message.commit)}});
   card.facts[1].rows.insert(card.facts[1].rows.end(),
-                            {{"commitIndex", base::text(turn.before.hard_state.commit)},
-                             {"last index", base::text(turn.before.last_index)}});
+                            {{"commitIndex", base::text(point.before.hard_state.commit)},
+                             {"last index", base::text(point.before.last_index)}});
   Card::Log sent{"Entries", message.index + 1, {}};
   for (const raft::Entry& entry : message.entries) {
-    sent.goes_on = entry.index >= turn.first_shown + classroom::kShownEntries;
+    sent.goes_on = entry.index >= point.first_shown + classroom::kShownEntries;
     if (sent.goes_on) break;
     sent.terms.push_back(entry.term);
   }
@@ -71,25 +71,25 @@ void describe_append(const Turn& turn, const sim::Names& /*names*/, Card& card) 
 }
 
 // Figure 2's reply has no index. The leader remembers its request instead.
-void describe_append_reply(const Turn& turn, const sim::Names& names, Card& card) {
-  const raft::Message& message = turn.message;
+void describe_append_reply(const DecisionPoint& point, const sim::Names& names, Card& card) {
+  const raft::Message& message = point.message;
   card.title += message.reject ? " rejects your request." : " accepts your request.";
   card.facts[0].title = "AppendEntries reply";
   card.facts[0].rows.emplace_back("success", message.reject ? "false" : "true");
   if (!message.index.is_zero())
     card.facts[0].rows.emplace_back(message.reject ? "at prevLogIndex" : "through index",
                                     base::text(message.index));
-  if (turn.before.soft_state.role != raft::Role::Leader) return;
-  card.facts[1].rows.emplace_back("commitIndex", base::text(turn.before.hard_state.commit));
+  if (point.before.soft_state.role != raft::Role::Leader) return;
+  card.facts[1].rows.emplace_back("commitIndex", base::text(point.before.hard_state.commit));
   Card::Facts matches{"matchIndex", {}};
-  for (const raft::ProgressView& peer : turn.before.progress) {
+  for (const raft::ProgressView& peer : point.before.progress) {
     if (peer.id == message.from && message.reject)
       card.facts[1].rows.emplace_back("nextIndex", base::text(peer.next));
-    if (peer.id != turn.before.id && !peer.is_learner)
+    if (peer.id != point.before.id && !peer.is_learner)
       matches.rows.emplace_back(names.of(peer.id), base::text(peer.match));
   }
   if (message.reject) return;
-  card.facts[1].rows.emplace_back("servers", base::text(turn.before.conf_state.voters.size()));
+  card.facts[1].rows.emplace_back("servers", base::text(point.before.conf_state.voters.size()));
   card.facts.push_back(std::move(matches));
 }
 
@@ -124,18 +124,18 @@ Card state_card(const sim::World& world, raft::NodeId player) {
   return card;
 }
 
-Card turn_card(const Turn& turn, const sim::Choice& choice, const sim::Names& names) {
+Card decision_card(const DecisionPoint& point, const sim::Choice& choice, const sim::Names& names) {
   static constexpr std::array kDescribe{describe_vote_request, describe_vote_reply, describe_append,
                                         describe_append_reply};
   Card card;
   card.shape = Card::Shape::Game;
-  card.title = names.of(turn.message.from);
-  card.facts = {{"", {{"term", base::text(turn.message.term)}}}, own_state(turn.before)};
-  card.logs.push_back({"Your log", turn.first_shown, turn.log, turn.before.hard_state.commit,
-                       turn.first_shown + turn.log.size() <= turn.before.last_index});
-  kDescribe.at(static_cast<std::size_t>(turn.kind))(turn, names, card);
-  for (const classroom::Prompt& prompt : turn.prompts) {
-    const bool applies = classroom::applies(turn, prompt, choice);
+  card.title = names.of(point.message.from);
+  card.facts = {{"", {{"term", base::text(point.message.term)}}}, own_state(point.before)};
+  card.logs.push_back({"Your log", point.first_shown, point.log, point.before.hard_state.commit,
+                       point.first_shown + point.log.size() <= point.before.last_index});
+  kDescribe.at(static_cast<std::size_t>(point.kind))(point, names, card);
+  for (const classroom::Prompt& prompt : point.prompts) {
+    const bool applies = classroom::applies(point, prompt, choice);
     card.questions.push_back({prompt.label, card.choices.size(), prompt.options.size(), applies});
     for (const classroom::Prompt::Option& option : prompt.options) {
       const bool is_chosen = applies && choice.*prompt.field == option.value;
@@ -146,39 +146,40 @@ Card turn_card(const Turn& turn, const sim::Choice& choice, const sim::Names& na
   return card;
 }
 
-void add_verdict(const Turn& turn, const sim::Choice& choice, const sim::WorldConfig& cluster, Card& card) {
+void add_verdict(const DecisionPoint& point, const sim::Choice& choice, const sim::WorldConfig& cluster,
+                 Card& card) {
   using Mark = Card::Choice::Mark;
-  for (std::size_t i = 0; i < turn.prompts.size(); ++i) {
-    const classroom::Prompt& prompt = turn.prompts[i];
+  for (std::size_t i = 0; i < point.prompts.size(); ++i) {
+    const classroom::Prompt& prompt = point.prompts[i];
     Card::Question& question = card.questions[i];
-    question.applies = classroom::applies(turn, prompt, turn.right);
+    question.applies = classroom::applies(point, prompt, point.right);
     for (std::size_t k = 0; k < question.count; ++k) {
       Mark& mark = card.choices[question.first + k].mark;
-      mark = !question.applies                                     ? Mark::None
-             : prompt.options[k].value == turn.right.*prompt.field ? Mark::Right
-             : mark == Mark::Chosen                                ? Mark::Wrong
-                                                                   : Mark::None;
+      mark = !question.applies                                      ? Mark::None
+             : prompt.options[k].value == point.right.*prompt.field ? Mark::Right
+             : mark == Mark::Chosen                                 ? Mark::Wrong
+                                                                    : Mark::None;
     }
   }
-  const classroom::Prompt* mistake = classroom::first_mistake(turn, choice);
+  const classroom::Prompt* mistake = classroom::first_mistake(point, choice);
   const bool has_answered = choice != sim::Choice{};
   const classroom::Prompt& told =
-      mistake != nullptr && has_answered ? *mistake : classroom::main_prompt(turn);
+      mistake != nullptr && has_answered ? *mistake : classroom::main_prompt(point);
   const lab::RuleText rule = lab::rule_in_force(classroom::rule_of(told.situation), cluster);
   card.is_good = mistake == nullptr || !has_answered;
   card.finding = mistake == nullptr ? "Right." : told.instead;
   card.verdict = told.because;
-  for (std::size_t i = 0; !has_answered && i < turn.prompts.size(); ++i) {
-    if (card.questions[i].applies && &turn.prompts[i] != &told)
-      card.verdict += ' ' + turn.prompts[i].instead;
+  for (std::size_t i = 0; !has_answered && i < point.prompts.size(); ++i) {
+    if (card.questions[i].applies && &point.prompts[i] != &told)
+      card.verdict += ' ' + point.prompts[i].instead;
   }
   card.rule = base::text("The rule (", rule.source, "): ", rule.says);
 }
 
-sim::Choice with_answer(const Turn& turn, sim::Choice choice, std::size_t index) {
-  for (const classroom::Prompt& prompt : turn.prompts) {
+sim::Choice with_answer(const DecisionPoint& point, sim::Choice choice, std::size_t index) {
+  for (const classroom::Prompt& prompt : point.prompts) {
     if (index < prompt.options.size()) {
-      if (classroom::applies(turn, prompt, choice)) choice.*prompt.field = prompt.options[index].value;
+      if (classroom::applies(point, prompt, choice)) choice.*prompt.field = prompt.options[index].value;
       break;
     }
     index -= prompt.options.size();
@@ -186,16 +187,16 @@ sim::Choice with_answer(const Turn& turn, sim::Choice choice, std::size_t index)
   return choice;
 }
 
-std::size_t right_turns(const std::vector<classroom::PlayedTurn>& played) {
+std::size_t right_decisions(const std::vector<classroom::PlayedPoint>& played) {
   return static_cast<std::size_t>(
-      std::count_if(played.begin(), played.end(), [](const classroom::PlayedTurn& one) {
-        return classroom::first_mistake(one.turn, one.choice) == nullptr;
+      std::count_if(played.begin(), played.end(), [](const classroom::PlayedPoint& one) {
+        return classroom::first_mistake(one.point, one.choice) == nullptr;
       }));
 }
 
-Card summary_card(const std::vector<classroom::PlayedTurn>& played) {
+Card summary_card(const std::vector<classroom::PlayedPoint>& played) {
   Card card;
-  card.title = base::text(right_turns(played), " of ", played.size(), " decisions right");
+  card.title = base::text(right_decisions(played), " of ", played.size(), " decisions right");
   for (const classroom::MissedRule* rule : classroom::missed_rules(played)) {
     card.choices.push_back(
         {Card::Choice::Mark::Wrong, base::text(rule->name, ". Lesson: ", title_of_lesson(rule->lesson))});

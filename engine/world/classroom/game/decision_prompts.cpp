@@ -1,4 +1,4 @@
-// The questions of a turn, and the reasons for their right answers. The options never depend on which one is right.
+// The questions of a decision, and the reasons for their right answers. The options never depend on which one is right.
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "classroom/game/turn_parts.h"
+#include "classroom/game/decision_parts.h"
 #include "lab/telling/vote_grounds.h"
 
 namespace raftarium::classroom {
@@ -15,26 +15,27 @@ namespace {
 
 class PromptWriter {
  public:
-  PromptWriter(Turn& turn, const Handling& handling, const sim::World& world)
-      : turn_(turn),
+  PromptWriter(DecisionPoint& point, const Handling& handling, const sim::World& world)
+      : point_(point),
         handling_(handling),
-        node_(world.member(turn.message.to).node()),
-        message_(turn.message),
-        state_(turn.before.hard_state),
-        role_(turn.before.soft_state.role),
-        sender_(world.name(turn.message.from)) {}
+        node_(world.member(point.message.to).node()),
+        message_(point.message),
+        state_(point.before.hard_state),
+        role_(point.before.soft_state.role),
+        sender_(world.name(point.message.from)) {}
 
   void write() {
     if (message_.term != state_.term) ask_term();
-    const bool may_win_or_lose = role_ == Role::Candidate && turn_.kind != Turn::Kind::VoteRequest;
+    const bool may_win_or_lose =
+        role_ == Role::Candidate && point_.kind != DecisionPoint::Kind::VoteRequest;
     if (role_ != Role::Follower && (message_.term != state_.term || may_win_or_lose)) ask_role();
-    if (turn_.kind == Turn::Kind::VoteRequest) ask_vote();
-    if (turn_.kind == Turn::Kind::Append) {
+    if (point_.kind == DecisionPoint::Kind::VoteRequest) ask_vote();
+    if (point_.kind == DecisionPoint::Kind::Append) {
       ask_consistency();
       ask_deletion();
       ask_follower_commit();
     }
-    if (turn_.kind != Turn::Kind::AppendReply || role_ != Role::Leader) return;
+    if (point_.kind != DecisionPoint::Kind::AppendReply || role_ != Role::Leader) return;
     message_.reject ? ask_next_index() : ask_leader_commit();
   }
 
@@ -59,23 +60,23 @@ class PromptWriter {
 
   void ask(std::int64_t Choice::*field, const char* label, std::vector<Prompt::Option> options,
            std::string instead) {
-    turn_.prompts.push_back(
+    point_.prompts.push_back(
         {.field = field, .label = label, .options = std::move(options), .instead = std::move(instead)});
   }
 
   // Explains the last question.
   void because(Situation situation, std::string reason) {
-    turn_.prompts.back().situation = situation;
-    turn_.prompts.back().because = std::move(reason);
+    point_.prompts.back().situation = situation;
+    point_.prompts.back().because = std::move(reason);
   }
 
   // Returns false, and explains nothing, unless the message is of an old term.
   bool because_it_is_stale() {
     if (message_.term >= state_.term) return false;
     const bool is_reply = raft::is_response(message_.type);
-    because(is_reply                           ? Situation::StaleReply
-            : turn_.kind == Turn::Kind::Append ? Situation::StaleAppend
-                                               : Situation::StaleVoteRequest,
+    because(is_reply                                     ? Situation::StaleReply
+            : point_.kind == DecisionPoint::Kind::Append ? Situation::StaleAppend
+                                                         : Situation::StaleVoteRequest,
             say("This ", is_reply ? "reply" : "request", " is from term ", message_.term,
                 ", and you are in term ", state_.term, ". ",
                 is_reply ? "It says nothing about your term, so you ignore it."
@@ -86,7 +87,7 @@ class PromptWriter {
   void ask_term() {
     ask(&Choice::term, "Your term is now", numbers({state_.term.value(), message_.term.value()}),
         say("Raft would ", message_.term > state_.term ? "move on to" : "stay in", " term ",
-            turn_.right.term, "."));
+            point_.right.term, "."));
     if (because_it_is_stale()) return;
     because(Situation::HigherTerm,
             say("Term ", message_.term, " is higher than your term ", state_.term,
@@ -96,7 +97,8 @@ class PromptWriter {
   void ask_role() {
     static constexpr std::array kNames{"Follower", "Candidate", "Leader"};
     std::vector<Role> roles{Role::Follower, role_};
-    if (role_ == Role::Candidate && turn_.kind == Turn::Kind::VoteReply) roles.push_back(Role::Leader);
+    if (role_ == Role::Candidate && point_.kind == DecisionPoint::Kind::VoteReply)
+      roles.push_back(Role::Leader);
     std::vector<Prompt::Option> options;
     options.reserve(roles.size());
     for (const Role role : roles)
@@ -127,10 +129,10 @@ class PromptWriter {
 
   void ask_vote() {
     ask(&Choice::accepts, "Your vote", {{1, "Grant"}, {0, "Reject"}},
-        turn_.right.accepts == 1 ? "Raft would grant this vote." : "Raft would reject this request.");
+        point_.right.accepts == 1 ? "Raft would grant this vote." : "Raft would reject this request.");
     if (because_it_is_stale()) return;
     const raft::Decision& vote = *handling_.by(Rule::Vote);
-    const raft::Status& mine = turn_.before;
+    const raft::Status& mine = point_.before;
     const lab::VoteGrounds grounds(vote);
     using Log = lab::VoteGrounds::Log;
     if (!grounds.is_free) {
@@ -158,7 +160,7 @@ class PromptWriter {
 
   void ask_consistency() {
     ask(&Choice::accepts, "Your reply", {{1, "Accept"}, {0, "Reject"}},
-        turn_.right.accepts == 1 ? "Raft would accept this request." : "Raft would reject this request.");
+        point_.right.accepts == 1 ? "Raft would accept this request." : "Raft would reject this request.");
     if (because_it_is_stale()) return;
     const raft::Decision& check = *handling_.by(Rule::AppendConsistency);
     const Index prev = message_.index;
@@ -180,8 +182,8 @@ class PromptWriter {
   Index last_new() const { return message_.index + message_.entries.size(); }
 
   void ask_deletion() {
-    const Index first = turn_.unconfirmed;
-    const Index last = turn_.before.last_index;
+    const Index first = point_.unconfirmed;
+    const Index last = point_.before.last_index;
     if (first > last) return;
     const auto through = [&](Index end) {
       return Prompt::Option{static_cast<std::int64_t>(end - first + 1),
@@ -190,7 +192,7 @@ class PromptWriter {
     std::vector<Prompt::Option> options{{0, "None"}};
     if (first <= last_new() && last_new() < last) options.push_back(through(last_new()));
     options.push_back(through(last));
-    const bool deletes = turn_.right.deletes > 0;
+    const bool deletes = point_.right.deletes > 0;
     ask(&Choice::deletes, "Entries to delete", std::move(options),
         !deletes        ? "Raft would delete nothing."
         : first == last ? say("Raft would delete entry ", first, ".")
@@ -209,9 +211,9 @@ class PromptWriter {
   }
 
   void ask_commit(const std::set<std::uint64_t>& values) {
-    const bool stays = std::cmp_equal(turn_.right.commit, state_.commit.value());
+    const bool stays = std::cmp_equal(point_.right.commit, state_.commit.value());
     ask(&Choice::commit, "Your commitIndex", numbers(values),
-        say("Raft would ", stays ? "leave commitIndex at " : "set commitIndex to ", turn_.right.commit,
+        say("Raft would ", stays ? "leave commitIndex at " : "set commitIndex to ", point_.right.commit,
             "."));
   }
 
@@ -238,15 +240,15 @@ class PromptWriter {
     if (tried == 1) return;  // a reply to a stale request names no index
     ask(&Choice::next, "New nextIndex",
         numbers({1, std::max<std::uint64_t>(tried, 3) - 2, tried - 1, tried}),
-        say("Figure 2 retries from index ", turn_.right.next, "."));
+        say("Figure 2 retries from index ", point_.right.next, "."));
     because(Situation::StepBack, say(sender_, " does not have your entry ", message_.index,
                                      ". Figure 2 lowers nextIndex by one, from ", tried, " to ", tried - 1,
                                      ". A larger step is safe, but may send entries that it has."));
   }
 
   void ask_leader_commit() {
-    const Index agreed = turn_.on_majority;
-    const Index last = turn_.before.last_index;
+    const Index agreed = point_.on_majority;
+    const Index last = point_.before.last_index;
     if (last <= state_.commit) return;
     ask_commit({state_.commit.value(), std::clamp(message_.index, state_.commit, last).value(),
                 std::max(agreed, state_.commit).value(), last.value()});
@@ -270,7 +272,7 @@ class PromptWriter {
     }
   }
 
-  Turn& turn_;
+  DecisionPoint& point_;
   const Handling& handling_;
   const raft::RawNode& node_;  // before the message
   const raft::Message& message_;
@@ -281,8 +283,8 @@ class PromptWriter {
 
 }  // namespace
 
-void add_prompts(Turn& turn, const Handling& handling, const sim::World& world) {
-  PromptWriter(turn, handling, world).write();
+void add_prompts(DecisionPoint& point, const Handling& handling, const sim::World& world) {
+  PromptWriter(point, handling, world).write();
 }
 
 }  // namespace raftarium::classroom
