@@ -22,7 +22,7 @@ std::string hex32(std::uint32_t value) {
 
 std::string number(std::uint64_t value) { return std::to_string(value); }
 
-std::string text_of_record(const storage::WalRecord& record, const sim::Names& names) {
+std::string text_of_record(const storage::WalRecord& record, const sim::WorldConfig& cluster) {
   using Type = storage::RecordType;
   bool ok = false;
   switch (record.header.type) {
@@ -37,13 +37,14 @@ std::string text_of_record(const storage::WalRecord& record, const sim::Names& n
       if (first != last)
         return "indexes " + number(first) + "–" + number(last) + ", term " + number(term.value());
       if (!reader.complete() || entry.index.value() != first) return "index " + number(first);
-      return (entry.data.size() == 0 ? "no-op" : view_of_entry(entry, names).text) + " at index " +
-             number(first) + ", term " + number(term.value());
+      const std::string what = entry.data.size() == 0 ? "no-op" : view_of_entry(entry, cluster).text;
+      return (what.empty() ? "index " : what + " at index ") + number(first) + ", term " +
+             number(term.value());
     }
     case Type::HardState: {
       const raft::HardState state = storage::decode_hard_state(record.payload.span(), ok);
       return "term " + number(state.term.value()) + ", vote " +
-             (state.vote == raft::kNone ? "none" : names.of(state.vote)) + ", commit " +
+             (state.vote == raft::kNone ? "none" : cluster.names.of(state.vote)) + ", commit " +
              number(state.commit.value());
     }
     case Type::Snapshot:
@@ -70,7 +71,8 @@ std::vector<std::uint8_t> head_of(storage::MemoryDisk& disk, const std::string& 
   return head;
 }
 
-RecordView view_of(const storage::WalRecord& record, storage::MemoryDisk& disk, const sim::Names& names) {
+RecordView view_of(const storage::WalRecord& record, storage::MemoryDisk& disk,
+                   const sim::WorldConfig& cluster) {
   const storage::RecordHeader& header = record.header;
   RecordView view;
   view.segment = record.sequence;
@@ -80,7 +82,7 @@ RecordView view_of(const storage::WalRecord& record, storage::MemoryDisk& disk, 
   view.bytes = storage::record_bytes(header.length);
   view.save = header.save;
   view.type = storage::describe(header.type);
-  view.text = text_of_record(record, names);
+  view.text = text_of_record(record, cluster);
   view.fields = {
       {"type", view.type},
       {"ends its batch", header.last_of_save ? "yes" : "no"},
@@ -204,7 +206,7 @@ RecordView no_record(storage::MemoryDisk& disk, std::uint64_t sequence, std::uin
 // Finds the records from `offset` on in a part of a segment that recovery does not reach. Follows their headers, and
 // returns at most `most` records.
 void walk(storage::MemoryDisk& disk, std::uint64_t sequence, std::uint64_t offset, std::size_t most,
-          const sim::Names& names, std::vector<RecordView>& views) {
+          const sim::WorldConfig& cluster, std::vector<RecordView>& views) {
   const std::vector<std::uint8_t> file = disk.contents(storage::segment_name(sequence));
   const auto used = std::find_if(file.rbegin(), file.rend(), [](std::uint8_t byte) { return byte != 0; });
   const std::span<const std::uint8_t> bytes(file.data(), static_cast<std::size_t>(file.rend() - used));
@@ -225,7 +227,7 @@ void walk(storage::MemoryDisk& disk, std::uint64_t sequence, std::uint64_t offse
     const std::uint64_t size = storage::record_bytes(header->length);
     const auto whole = std::span<const std::uint8_t>(file).subspan(offset, size);
     const auto payload = whole.subspan(storage::kRecordHeaderBytes, header->length);
-    views.push_back(view_of({sequence, offset, *header, base::Bytes(payload)}, disk, names));
+    views.push_back(view_of({sequence, offset, *header, base::Bytes(payload)}, disk, cluster));
     views.back().wrong = storage::payload_matches(*header, whole)
                              ? "it follows a damaged record"
                              : "its payload does not match its checksum";
@@ -235,7 +237,8 @@ void walk(storage::MemoryDisk& disk, std::uint64_t sequence, std::uint64_t offse
 }
 
 // Records that recovery does not reach because of damage before them.
-std::vector<RecordView> unreadable(storage::MemoryDisk& disk, const Log& log, const sim::Names& names) {
+std::vector<RecordView> unreadable(storage::MemoryDisk& disk, const Log& log,
+                                   const sim::WorldConfig& cluster) {
   std::vector<RecordView> views;
   const auto sequences = storage::list_segments(disk.names());
   if (log.damage.empty() || !sequences) return views;
@@ -246,7 +249,7 @@ std::vector<RecordView> unreadable(storage::MemoryDisk& disk, const Log& log, co
     const std::uint64_t offset =
         begun ? log.last.back().offset + storage::record_bytes(log.last.back().header.length)
               : storage::kSegmentHeaderBytes;
-    walk(disk, sequence, offset, kRecordsShown, names, views);
+    walk(disk, sequence, offset, kRecordsShown, cluster, views);
   }
   return views;
 }
@@ -255,7 +258,7 @@ std::vector<RecordView> unreadable(storage::MemoryDisk& disk, const Log& log, co
 // position.
 std::vector<RecordView> views_of(const std::vector<storage::WalRecord>& records,
                                  std::vector<RecordView> before, storage::MemoryDisk& disk,
-                                 const sim::Names& names) {
+                                 const sim::WorldConfig& cluster) {
   std::vector<RecordView> views;
   views.reserve(records.size());
   auto old = before.begin();
@@ -264,7 +267,7 @@ std::vector<RecordView> views_of(const std::vector<storage::WalRecord>& records,
     while (old != before.end() && std::pair(old->segment, old->offset) < place) ++old;
     const bool same = old != before.end() && std::pair(old->segment, old->offset) == place &&
                       old->crc == record.header.crc && old->wrong.empty();
-    views.push_back(same ? std::move(*old) : view_of(record, disk, names));
+    views.push_back(same ? std::move(*old) : view_of(record, disk, cluster));
   }
   return views;
 }
@@ -307,10 +310,10 @@ DiskView look_at_disk(const sim::World& world, raft::NodeId member, DiskView bef
   view.unsynced = log.count() > fresh->durable ? log.count() - fresh->durable : 0;
   view.records_before = log.count() - log.last.size();
   view.records = views_of(log.last, last == nullptr ? std::vector<RecordView>{} : std::move(before.records),
-                          now, world.config().names);
+                          now, world.config());
   for (std::size_t i = 0; i < view.records.size(); ++i)
     view.records[i].durable = view.records_before + i < fresh->durable;
-  std::vector<RecordView> lost = unreadable(now, log, world.config().names);
+  std::vector<RecordView> lost = unreadable(now, log, world.config());
   std::move(lost.begin(), lost.end(), std::back_inserter(view.records));
   view.damage = log.damage;
   view.read = std::move(fresh);

@@ -32,6 +32,13 @@ void describe_change(const raft::Entry& entry, const sim::Names& names, EntryVie
   view.brief = "joint";
 }
 
+bool is_initial(const raft::Entry& entry, const sim::WorldConfig& cluster) {
+  const std::uint64_t at = entry.index.value() - cluster.first_index().value();
+  return std::any_of(cluster.logs.begin(), cluster.logs.end(), [&](const std::vector<raft::Term>& log) {
+    return at < log.size() && log[static_cast<std::size_t>(at)] == entry.term;
+  });
+}
+
 // Free of picture memory, because frames are also built between pictures.
 template <class Text>
 Text unpadded(std::string_view text) {
@@ -58,11 +65,14 @@ Text unpadded(std::string_view text) {
 
 }  // namespace
 
-EntryView view_of_entry(const raft::Entry& entry, const sim::Names& names) {
+EntryView view_of_entry(const raft::Entry& entry, const sim::WorldConfig& cluster) {
   EntryView view{entry.term, entry.index, "?", false, entry.type, entry.data};
-  if (entry.type != raft::EntryType::Normal) {
+  if (is_initial(entry, cluster)) {
     view.text.clear();
-    describe_change(entry, names, view);
+    view.kind = EntryView::Kind::Initial;
+  } else if (entry.type != raft::EntryType::Normal) {
+    view.text.clear();
+    describe_change(entry, cluster.names, view);
   } else if (entry.data.size() == 0) {
     view.text = "–";
     view.kind = EntryView::Kind::NoOp;
@@ -72,15 +82,6 @@ EntryView view_of_entry(const raft::Entry& entry, const sim::Names& names) {
     view.client = command->client;
   }
   return view;
-}
-
-void mark_if_initial(EntryView& entry, const sim::WorldConfig& cluster) {
-  if (cluster.logs.empty()) return;
-  const std::uint64_t at = entry.index.value() - cluster.first_index().value();
-  if (std::any_of(cluster.logs.begin(), cluster.logs.end(), [&](const std::vector<raft::Term>& log) {
-        return at < log.size() && log[static_cast<std::size_t>(at)] == entry.term;
-      }))
-    entry.kind = EntryView::Kind::Initial;
 }
 
 Words without_padding(std::string_view text) { return unpadded<Words>(text); }

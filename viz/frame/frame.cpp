@@ -45,8 +45,9 @@ raft::Entries entries_of(const member::Member& member, const raft::Status& statu
 
 // Reuses the text of unchanged entries. Equal addresses mean equal entries, so their bytes need not be compared.
 // Lowers `first_new` to the first index that `before` did not have.
-std::vector<EntryView> views_of(const raft::Entries& entries, raft::Index commit, const sim::Names& names,
-                                std::vector<EntryView> before, raft::Index& first_new) {
+std::vector<EntryView> views_of(const raft::Entries& entries, raft::Index commit,
+                                const sim::WorldConfig& cluster, std::vector<EntryView> before,
+                                raft::Index& first_new) {
   std::vector<EntryView> views;
   views.reserve(entries.size());
   auto old = before.begin();
@@ -58,7 +59,7 @@ std::vector<EntryView> views_of(const raft::Entries& entries, raft::Index commit
     if (same) {
       views.push_back(std::move(*old));
     } else {
-      views.push_back(view_of_entry(entry, names));
+      views.push_back(view_of_entry(entry, cluster));
       first_new = std::min(first_new, entry.index);
     }
     views.back().committed = entry.index <= commit;
@@ -90,7 +91,6 @@ void mark_entries(const sim::World& world, std::vector<MemberView>& members) {
     for (std::vector<EntryView>* entries : {&member.entries, &member.past.ghosts, &member.harm.lost}) {
       for (EntryView& entry : *entries) {
         if (!entry.committed) entry.stays = has_committed(world, members, entry);
-        mark_if_initial(entry, world.config());
       }
     }
   }
@@ -145,7 +145,7 @@ MemberView view_member(const sim::World& world, raft::NodeId id, raft::Index fro
   view.status = member.status();
   view.snapshot_index = view.status.first_index.is_zero() ? raft::Index{} : view.status.first_index - 1;
   view.entries = views_of(entries_of(member, view.status, from), view.status.hard_state.commit,
-                          world.config().names, std::move(before.entries), first_new);
+                          world.config(), std::move(before.entries), first_new);
   view.durable = member.storage().last_index();
   // The disk may still hold the entries that these have overwritten.
   for (auto entry = view.entries.rbegin(); entry != view.entries.rend(); ++entry) {

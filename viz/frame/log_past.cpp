@@ -13,7 +13,7 @@ namespace raftarium::viz {
 namespace {
 
 // Leaves out entries that the log has got back, or that its snapshot now covers.
-void add_ghosts(const lab::LogChange& loss, const sim::Names& names, MemberView& member) {
+void add_ghosts(const lab::LogChange& loss, const sim::WorldConfig& cluster, MemberView& member) {
   LogPast& past = member.past;
   past.loss = loss.kind;
   past.lost_us = loss.time_us;
@@ -25,7 +25,7 @@ void add_ghosts(const lab::LogChange& loss, const sim::Names& names, MemberView&
     if (is_back || entry.index <= member.snapshot_index) {
       past.first_lost = entry.index + 1;
     } else if (!is_out_of_frame) {
-      past.ghosts.push_back(view_of_entry(entry, names));
+      past.ghosts.push_back(view_of_entry(entry, cluster));
     }
   }
 }
@@ -128,7 +128,7 @@ void add_log_past(const lab::History& history, Frame& frame) {
     if (change.is_loss()) {
       const bool waits_for_restart = member.process == Process::Crashed && change.kind != Kind::Overwritten;
       if (past.lost_us < 0 && (age_us < kGhostUs || waits_for_restart))
-        add_ghosts(change, frame.names, member);
+        add_ghosts(change, *frame.cluster, member);
     } else if (change.kind == Kind::ProbeRejected) {
       if (age_us < kRejectedProbeUs && past.probes.size() < kMaxProbes &&
           !has_caught_up(frame, member, change.last) && !has_new_leader_since(history, frame, change.event))

@@ -58,8 +58,7 @@ Words name_of_entry(const EntryView& entry) {
   constexpr std::size_t kLongest = 14;  // bytes
   if (entry.type != raft::EntryType::Normal) return "config";
   if (entry.kind == EntryView::Kind::NoOp) return "no-op";
-  if (entry.kind == EntryView::Kind::Initial || entry.text.empty() || entry.text.size() > kLongest)
-    return "entry " + digits(entry.index.value());
+  if (entry.text.empty() || entry.text.size() > kLongest) return "entry " + digits(entry.index.value());
   return Words(entry.text);
 }
 
@@ -123,11 +122,8 @@ Words waiting_label_of(const Frame& frame, const MessageView& view) {
   const EntryView* confirmed =
       label.starts_with("has entry") && !is_old ? entry_at(*sender, m.index) : nullptr;
   if (confirmed != nullptr) label = "has " + name_of_entry(*confirmed);
-  if (m.type == raft::MessageType::MsgApp && m.entries.size() == 1) {
-    EntryView entry = view_of_entry(m.entries.front(), frame.names);
-    if (frame.cluster != nullptr) mark_if_initial(entry, *frame.cluster);
-    label = name_of_entry(entry);
-  }
+  if (m.type == raft::MessageType::MsgApp && m.entries.size() == 1 && frame.cluster != nullptr)
+    label = name_of_entry(view_of_entry(m.entries.front(), *frame.cluster));
   const bool is_stale = !m.term.is_zero() && m.term < receiver->status.hard_state.term;
   if ((is_old || is_stale) && frame.shows_terms) label += " (term " + digits(m.term.value()) + ")";
   return view.is_held ? label + ", held" : view.is_delayed ? label + ", delayed" : label;

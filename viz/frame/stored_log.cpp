@@ -149,9 +149,9 @@ CrashOutcome outcome_of(const lab::Timeline& timeline, const lab::Mark& crash) {
   for (; run.world().moments() < crash.event; run.step(timeline.journal())) before = run.world();
   CrashOutcome outcome{crash.event, {}};
   if (!contains(before.members(), crash.node)) return outcome;
-  const sim::Names& names = before.config().names;
-  const StoredLog written = read_stored_log(*before.disk(crash.node), names);
-  const StoredLog left = read_stored_log(*run.world().disk(crash.node), names);
+  const sim::WorldConfig& cluster = before.config();
+  const StoredLog written = read_stored_log(*before.disk(crash.node), cluster);
+  const StoredLog left = read_stored_log(*run.world().disk(crash.node), cluster);
   const lab::LogChange* loss = loss_in_crash(timeline.history(), crash);
   outcome.has_torn_tail = left.has_torn_tail;
   const raft::Index snapshot = std::max(written.snapshot, snapshot_received_before(timeline, crash));
@@ -169,7 +169,7 @@ CrashOutcome outcome_of(const lab::Timeline& timeline, const lab::Mark& crash) {
   if (loss == nullptr || !member.running()) return outcome;
   for (const raft::Entry& entry : loss->entries) {
     if (entry.index > std::max(written.last.index, left.last.index))
-      outcome.entries.push_back({view_of_entry(entry, names), State::Lost});
+      outcome.entries.push_back({view_of_entry(entry, cluster), State::Lost});
   }
   return outcome;
 }
@@ -214,7 +214,7 @@ void update_stored_log(const sim::World& world, MemberView& member) {
   std::shared_ptr<const StoredLog>& log = member.storage.log;
   const storage::MemoryDisk& disk = *world.disk(member.id);
   if (log == nullptr || !disk.shares_all(log->disk))
-    log = std::make_shared<const StoredLog>(read_stored_log(disk, world.config().names));
+    log = std::make_shared<const StoredLog>(read_stored_log(disk, world.config()));
 }
 
 // A crashed server remembers what it has synced. Its disk may have more than that, or less if it has lied.
@@ -268,7 +268,7 @@ const StoredEntry* StoredLog::find(raft::Index index) const {
   return &entries[static_cast<std::size_t>(index - entries.front().entry.index)];
 }
 
-StoredLog read_stored_log(const storage::MemoryDisk& disk, const sim::Names& names) {
+StoredLog read_stored_log(const storage::MemoryDisk& disk, const sim::WorldConfig& cluster) {
   storage::MemoryDisk cached = disk.without_faults();
   storage::MemoryDisk durable = cached;
   durable.crash([] { return false; });
@@ -289,7 +289,7 @@ StoredLog read_stored_log(const storage::MemoryDisk& disk, const sim::Names& nam
       synced.snapshot == now.snapshot};
   for (const LogEndReader::Placed& one : now.entries) {
     log.entries.push_back(
-        {view_of_entry(one.entry, names),
+        {view_of_entry(one.entry, cluster),
          synced.has(one.entry) ? StoredEntry::State::Synced : StoredEntry::State::Unsynced, one.segment,
          one.offset, one.bytes});
   }

@@ -45,7 +45,7 @@ struct CrashOutcome {
   raft::Index lost_snapshot{};  // the last index of a snapshot that was not synced; 0: none is lost
 };
 
-StoredLog read_stored_log(const storage::MemoryDisk& disk, const sim::Names& names);
+StoredLog read_stored_log(const storage::MemoryDisk& disk, const sim::WorldConfig& cluster);
 
 // Sets MemberView::storage and Frame::notable_disk, and gives crashed servers the log, term and vote of their disks.
 // `all`: reads every disk, even if none is notable. REQUIRES: the frame has its members, each with the `storage` of an

@@ -28,7 +28,6 @@ void dashed_cell(ImDrawList* list, const Rect& cell, ImU32 color) {
 
 // As much of the entry's text as fits; may be empty. A write that is shortened has an ellipsis.
 Words text_in_cell(const EntryView& entry, const Pen& pen, float width) {
-  if (entry.kind == EntryView::Kind::Initial) return {};
   const std::string_view text =
       entry.kind == EntryView::Kind::NoOp ? std::string_view("no-op") : entry.text;
   if (text_width(pen, text) <= width) return Words(text);

@@ -84,9 +84,8 @@ float width_of_longest_text(const Frame& frame) {
   std::size_t longest = 0;
   for (const MemberView& member : frame.members) {
     for (const EntryView& entry : member.entries)
-      longest = std::max(longest, entry.kind == EntryView::Kind::Initial ? 0
-                                  : entry.kind == EntryView::Kind::NoOp  ? std::string_view("no-op").size()
-                                                                         : entry.text.size());
+      longest = std::max(longest, entry.kind == EntryView::Kind::NoOp ? std::string_view("no-op").size()
+                                                                      : entry.text.size());
   }
   return kLetter * static_cast<float>(longest);
 }

@@ -143,8 +143,9 @@ void add_cargo(const Stage& stage, const raft::Message& message, FeaturedMessage
 }
 
 float width_of_cargo_cell(const Stage& stage, const EntryView& entry) {
-  const std::string_view text =
-      entry.kind == EntryView::Kind::NoOp ? "no-op" : std::string_view(entry.text);
+  const std::string_view text = entry.kind == EntryView::Kind::NoOp      ? "no-op"
+                                : entry.kind == EntryView::Kind::Initial ? "term 0"
+                                                                         : std::string_view(entry.text);
   return std::min(text_width(stage.ui.semibold(stage.small, 0), text), 6 * stage.small) +
          1.4F * stage.small;
 }

@@ -46,7 +46,9 @@ Words whole_member(const Frame& frame, const MemberView& member) {
     const EntryView& entry = member.entries[i];
     words += separator + digits(entry.index.value()) + ": ";
     separator = "; ";
-    words += entry.kind == EntryView::Kind::NoOp ? "no-op" : entry.text.c_str();
+    words += entry.kind == EntryView::Kind::NoOp      ? "no-op"
+             : entry.kind == EntryView::Kind::Initial ? "initial entry"
+                                                      : entry.text.c_str();
     if (entry.shows_term) words += ", term " + digits(entry.term.value());
     if (entry.is_retry) words += ", retry";
     if (!entry.is_committed()) words += ", not committed";

@@ -3,6 +3,7 @@
 #include "viz/frame/frame.h"
 
 #include <algorithm>
+#include <map>
 
 #include "kv/command.h"
 #include "lab/scenario/scenario.h"
@@ -11,6 +12,7 @@
 #include "support/test.h"
 #include "viz/actions/offers.h"
 #include "viz/frame/find.h"
+#include "viz/frame/stored_log.h"
 
 namespace raftarium::viz {
 namespace {
@@ -246,6 +248,31 @@ TEST_SUITE("frame") {
     const Frame led = build_frame(timeline);
     const MemberView* leader = current_leader(led);
     EXPECT(leader->timer_left_us <= config.election_ticks * config.tick_us);
+  }
+
+  TEST_CASE("the made-up command of an initial entry is shown nowhere") {
+    lab::Timeline timeline = timeline_of(R"({"raftarium": 8, "title": "T", "duration": "1s",
+      "cluster": {"members": 3, "dialect": "paper", "logs": {"S1": [1, 3], "S2": [1, 2], "S3": [1]}},
+      "actions": [{"at": "1ms", "do": "timeout", "node": "S1"}, {"at": "200ms", "do": "crash", "node": "S2"}]})");
+    std::map<std::string, int> seen;
+    const auto look = [&](const char* where, const EntryView& entry) {
+      ++seen[where];
+      EXPECT_MESSAGE((entry.kind == EntryView::Kind::Initial && entry.text.empty()), where, ": ",
+                     entry.text);
+    };
+    while (timeline.now_us() < 200'000) {
+      timeline.step_event();
+      Looking looking;
+      looking.decision = looking.disks = true;
+      const Frame frame = build_frame(timeline, looking);
+      for (const EntryView& entry : frame.decision->entries) look("message", entry);
+      for (const MemberView& member : frame.members) {
+        for (const EntryView& entry : member.entries) look("log", entry);
+        for (const EntryView& entry : member.past.ghosts) look("overwritten", entry);
+        for (const StoredEntry& stored : member.storage.log->entries) look("disk", stored.entry);
+      }
+    }
+    EXPECT(seen.size() == 4);
   }
 
   TEST_CASE("a crashed member shows what its storage holds") {

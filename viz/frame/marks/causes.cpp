@@ -22,7 +22,7 @@ void add_field(DecisionMark& mark, const char* name, const Value& value) {
 }
 
 void add_given_entry(const ReplayedStep& step, const raft::Entry& entry, DecisionMark& mark) {
-  mark.entries.push_back(view_of_entry(entry, step.after.config().names));
+  mark.entries.push_back(view_of_entry(entry, step.after.config()));
 }
 
 void add_append_fields(const ReplayedStep& step, const raft::Message& m, DecisionMark& mark) {

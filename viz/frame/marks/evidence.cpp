@@ -141,9 +141,7 @@ std::string title_of_tally(const ReplayedStep& step, const raft::Decision& count
   if (count.rule == raft::Rule::Commit) {
     const auto entry = entry_in(step.after, mark.server, index_in(count, 0));
     if (!entry) return base::text(title, "entry ", index_in(count, 0));
-    EntryView view = view_of_entry(*entry, step.after.config().names);
-    mark_if_initial(view, step.after.config());
-    title += kept(name_of_entry(view));
+    title += kept(name_of_entry(view_of_entry(*entry, step.after.config())));
   }
   if (count.rule == raft::Rule::CheckQuorum) {
     const sim::World& now = step.timeline.world();

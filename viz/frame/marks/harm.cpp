@@ -53,7 +53,7 @@ class HarmFinder {
                           change.kind == Kind::Wiped || is_named(change.node, sim::Property::Durability);
       for (const raft::Entry& entry : change.entries) {
         if (counts && lacks_committed(member(change.node), entry.id())) {
-          add_lost(member(change.node), view_of_entry(entry, frame_.names),
+          add_lost(member(change.node), view_of_entry(entry, *frame_.cluster),
                    change.kind != Kind::Overwritten                                       ? "lost"
                    : change.entries.front().index > member(change.node).status.last_index ? "deleted"
                                                                                           : "overwritten");
