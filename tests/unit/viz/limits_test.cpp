@@ -149,6 +149,18 @@ TEST_SUITE("limits") {
     EXPECT(user.frame().time_us == 660'000'000);
   }
 
+  TEST_CASE("a reload on the way to a link's time continues to that time") {
+    std::string moment;
+    Host host;
+    host.keep = [](const std::string&, const std::string&) {};
+    host.kept = [](const std::string&) { return std::string(); };
+    host.unkept = [&](const std::string& now) { moment = now; };
+    Asker user("?scenario=split_brain&t=11m&paused", {1280, 800}, host);
+    REQUIRE(user.app().seeking());
+    user.app().keep_session();
+    EXPECT_MESSAGE(moment.find("t=660000000") != std::string::npos, moment);
+  }
+
   TEST_CASE("the open board keeps many moves out of the query, and refuses more than a link holds") {
     std::string moves = "crash.S3";
     for (int i = 1; i < 1000; ++i) moves += "-restart.S3-crash.S3";

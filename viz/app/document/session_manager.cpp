@@ -87,8 +87,9 @@ void SessionManager::put(bool is_over, bool even_untouched) {
   if (has_link && place_.number == 0 && !is_worth_storing(bench_) && now.lesson.at == 0 && !now.activity &&
       !even_untouched) {
     if (host_.unkept && !bench_.is_led())
-      host_.unkept(moment_in_link(now.scenario.cluster.version, bench_.timeline().now_us(), now.playing,
-                                  bench_.selection()));
+      host_.unkept(moment_in_link(now.scenario.cluster.version,
+                                  bench_.source().seek_target_us().value_or(bench_.timeline().now_us()),
+                                  now.playing, bench_.selection()));
     return;
   }
   const std::string title = now.lesson.name.empty() ? now.scenario.title : activity.task().title;
