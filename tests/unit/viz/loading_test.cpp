@@ -81,7 +81,7 @@ TEST_SUITE("loading") {
   }
 
   TEST_CASE("a link to a late step of a long answer takes many frames, and keeps its place meanwhile") {
-    const std::string text = busy_chapter("time >= 30s");
+    const std::string text = busy_chapter("time >= 90s");
     const lab::Chapter chapter = lab::parse_chapter("busy.md", text).value();
     const std::uint64_t digest = classroom::run_of(chapter.answers.front(), 0)->at_step(1).digest();
     for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
@@ -104,7 +104,7 @@ TEST_SUITE("loading") {
   }
 
   TEST_CASE("a mistake in the link is still told when its run is ready") {
-    Asker student(link_to(busy_chapter("time >= 30s"), "&step=7"));
+    Asker student(link_to(busy_chapter("time >= 90s"), "&step=7"));
     EXPECT(wait_for_run(student) > 0);
     EXPECT(student.app().notice().starts_with("link: step: expected 1 to 2"));
   }
