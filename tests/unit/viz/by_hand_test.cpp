@@ -401,6 +401,29 @@ TEST_SUITE("by hand") {
     }
   }
 
+  TEST_CASE("the timeline shows each leader of one instant, and the time between them") {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
+      CAPTURE(size.x);
+      Lecturer lecturer("paper", size);
+      const auto expect_at_playhead = [&](const char* region, const std::string& words) {
+        EXPECT_MESSAGE(lecturer.sentence_in(region).starts_with(words), lecturer.sentence_in(region));
+        EXPECT(std::abs(lecturer.region(region).right() - lecturer.region("playhead").center().x) < 2);
+      };
+      crash_with_one_copy(lecturer);
+      expect_at_playhead("timeline.no_leader", "no leader");
+      elect(lecturer, 1);
+      expect_at_playhead("timeline.leader.1", base::text('S', lecturer.ids[1].value()));
+      EXPECT(lecturer.region("timeline.leader.0").right() < lecturer.region("timeline.no_leader").x);
+      // The old leader has not heard of the next one.
+      lecturer.at_server(1, "isolate");
+      lecturer.at_server(0, "restart");
+      elect(lecturer, 0, 2);
+      expect_at_playhead("timeline.leader.2", base::text('S', lecturer.ids[0].value()));
+      EXPECT(lecturer.region("timeline.leader.2").y > lecturer.region("timeline.leader.1").y);
+      EXPECT(lecturer.region("timeline.leader.2").x > lecturer.region("timeline.leader.1").x);
+    }
+  }
+
   TEST_CASE("a vote that arrives twice counts once, and the buttons stay when nothing waits any more") {
     for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
       Lecturer lecturer("paper", size);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <iterator>
+#include <utility>
 
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
@@ -11,30 +13,74 @@
 namespace raftarium::viz {
 namespace {
 
+using Edge = std::pair<std::int64_t, std::uint64_t>;  // a time and an event
+
 struct LaneSpan {
   const lab::LeaderTerm* leader;  // null: nobody leads
-  std::int64_t from_us;
-  std::int64_t until_us;
+  Edge from;
+  Edge until;      // its event is kNoLimit if it has not ended
   bool is_second;  // began while the first lane was taken
+};
+
+// Moves by hand take no time, so whole terms may pass in one instant. Each change of leader there gets some room, to the
+// left of the instant.
+class LaneScale {
+ public:
+  LaneScale(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon) : scale_(scale) {
+    if (frame.actions == nullptr) return;
+    for (const lab::ActionMark& mark : *frame.actions) {
+      if (mark.time_us && sim::is_move(mark.action.command)) instants_.push_back(*mark.time_us);
+    }
+    if (instants_.empty()) return;
+    std::sort(instants_.begin(), instants_.end());
+    for (const lab::LeaderTerm& leader : frame.leaders) {
+      if (leader.from_event <= horizon.event) edges_.emplace_back(leader.from_us, leader.from_event);
+      if (leader.until_event != 0 && leader.until_event <= horizon.event)
+        edges_.emplace_back(leader.until_us, leader.until_event);
+    }
+    std::sort(edges_.begin(), edges_.end());
+  }
+
+  float x(Edge edge) const {
+    constexpr float kMaxWidth = 104;  // px, for "S1 leads term 10"
+    constexpr float kShare = 0.7F;    // of the way back to the change before
+    const float instant = scale_.x(edge.first);
+    if (!std::binary_search(instants_.begin(), instants_.end(), edge.first)) return instant;
+    const auto at = [&](Edge wanted) { return std::lower_bound(edges_.begin(), edges_.end(), wanted); };
+    const auto first = at({edge.first, 0});
+    const auto last = at({edge.first + 1, 0});
+    if (first == last) return instant;
+    const float room =
+        instant - (first == edges_.begin() ? scale_.left : scale_.x(std::prev(first)->first));
+    const float width = std::min(kMaxWidth, kShare * room / static_cast<float>(last - first));
+    return instant - width * static_cast<float>(last - at(edge));
+  }
+
+ private:
+  TimeScale scale_;
+  Passing<std::int64_t> instants_;  // with moves
+  Passing<Edge> edges_;
 };
 
 Passing<LaneSpan> lane_spans(const Frame& frame, const TimeHorizon& horizon) {
   Passing<LaneSpan> spans;
-  std::array<std::int64_t, 2> taken_us{};
+  std::array<Edge, 2> taken{};
+  const Edge end{horizon.time_us, raft::kNoLimit};
   for (const lab::LeaderTerm& leader : frame.leaders) {
     if (leader.from_event > horizon.event) break;
-    const std::int64_t led_us = std::max(taken_us[0], taken_us[1]);
-    if (leader.from_us > led_us) spans.push_back({nullptr, led_us, leader.from_us, false});
+    const Edge from{leader.from_us, leader.from_event};
+    const Edge led = std::max(taken[0], taken[1]);
+    if (from > led) spans.push_back({nullptr, led, from, false});
     const bool has_ended = leader.until_event != 0 && leader.until_event <= horizon.event;
-    const std::int64_t until_us = has_ended ? leader.until_us : horizon.time_us;
+    const Edge until = has_ended ? Edge(leader.until_us, leader.until_event) : end;
     // A third leader at once covers whichever of the others ends first.
-    const bool is_second = taken_us[0] > leader.from_us && taken_us[1] <= taken_us[0];
-    spans.push_back({&leader, leader.from_us, until_us, is_second});
-    taken_us.at(is_second ? 1 : 0) = std::max(taken_us.at(is_second ? 1 : 0), until_us);
+    const bool is_second = taken[0] > from && taken[1] <= taken[0];
+    spans.push_back({&leader, from, until, is_second});
+    taken.at(is_second ? 1 : 0) = std::max(taken.at(is_second ? 1 : 0), until);
   }
-  const std::int64_t led_us = std::max(taken_us[0], taken_us[1]);
+  const Edge led = std::max(taken[0], taken[1]);
   const bool knows_roles = frame.cluster != nullptr || !frame.leaders.empty();
-  if (led_us < horizon.time_us && knows_roles) spans.push_back({nullptr, led_us, horizon.time_us, false});
+  if (led < end && knows_roles) spans.push_back({nullptr, led, end, false});
   // A server cannot know that nobody leads.
   if (frame.player != raft::kNone)
     std::erase_if(spans, [](const LaneSpan& span) { return span.leader == nullptr; });
@@ -88,12 +134,14 @@ void draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHor
   const Rect second{area.x, area.y + below, area.w, area.h - below};
   fill(list, first, ink(theme.raised), 3);
   if (is_split) fill(list, second, ink(theme.raised), 3);
-  const float now = scale.x(frame.time_us);
+  const LaneScale lanes(frame, scale, horizon);
+  const float now = lanes.x({frame.time_us, frame.event + 1});
   float last_x = -1;
   for (std::size_t i = 0; i < spans.size(); ++i) {
     const LaneSpan& span = spans[i];
-    const float from = scale.x(span.from_us);
-    const float to = scale.x(span.until_us);
+    const float from = lanes.x(span.from);
+    const float to = lanes.x(span.until);
+    if (span.leader == nullptr && to <= from) continue;
     if (to - from < 0.5F && std::fabs(to - last_x) < 0.5F) continue;  // on the same pixel
     last_x = to;
     const Rect& lane = span.is_second ? second : first;
@@ -107,19 +155,21 @@ void draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHor
     if (from < now) fill(list, {box.x, box.y, std::min(box.w, now - from), box.h}, ink(color), corner);
     // Later spans may cover the rest of it.
     Rect room = box;
-    for (std::size_t k = i + 1; k < spans.size() && spans[k].from_us < span.until_us; ++k) {
+    for (std::size_t k = i + 1; k < spans.size() && spans[k].from < span.until; ++k) {
       if (!is_split || spans[k].is_second == span.is_second)
-        room.w = std::min(room.w, scale.x(spans[k].from_us) - from);
+        room.w = std::min(room.w, lanes.x(spans[k].from) - from);
     }
     write_span(frame, span, room, ui);
     const bool is_pointed = box.contains(vec(ImGui::GetIO().MousePos)) && ImGui::IsWindowHovered();
-    if (span.leader != nullptr)
-      ui.region("timeline.leader." + digits(span.leader - frame.leaders.data()), box);
+    ui.region(span.leader != nullptr ? "timeline.leader." + digits(span.leader - frame.leaders.data())
+                                     : Words("timeline.no_leader"),
+              box);
     if (!is_pointed || ui.popup_is_open() || ImGui::IsMouseDown(ImGuiMouseButton_Left)) continue;
-    ui.tooltip_now(span.leader == nullptr ? "No leader for " + text::duration(span.until_us - span.from_us)
-                                          : server_name(frame, span.leader->node) + " leads term " +
-                                                digits(span.leader->term.value()),
-                   text::seconds(span.from_us) + " – " + text::seconds(span.until_us) + " s");
+    ui.tooltip_now(
+        span.leader == nullptr
+            ? "No leader for " + text::duration(span.until.first - span.from.first)
+            : server_name(frame, span.leader->node) + " leads term " + digits(span.leader->term.value()),
+        text::seconds(span.from.first) + " – " + text::seconds(span.until.first) + " s");
   }
 }
 
