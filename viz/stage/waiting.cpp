@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 
 #include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
@@ -34,7 +35,11 @@ void stack_server_messages(Stage& stage) {
       continue;
     }
     ++stack->count;
-    if (view.id != stage.selection.message) continue;
+    // A heartbeat does not hide an entry.
+    const bool is_in_front =
+        view.id == stage.selection.message ||
+        (stack->message->id != stage.selection.message && is_routine(*stack->message) && !is_routine(view));
+    if (!is_in_front) continue;
     stack->message = &view;
     stack->end = end_of_way(view, *route);
   }
@@ -97,8 +102,10 @@ Rect find_place(const LabelPlacer& placer, const WaitingStack& stack, Vec2 size,
   return {};
 }
 
+enum class Length : std::uint8_t { Whole, Bare, Shortest };
+
 // A label moves along its link if its place is taken, then beside it, and then gets shorter.
-void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack) {
+void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack, Length length) {
   stack.box = {};
   stack.label.clear();
   const Words brief = stack.client != nullptr ? (is_reply(stack) ? "reply" : "request")
@@ -109,9 +116,11 @@ void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack) {
     if (place.from == stack.curve.at(0) && place.to == stack.curve.at(1)) last = &place;
   }
   const Words whole = whole_label_of(stage, stack);
-  const std::size_t bare =
-      whole.starts_with("snapshot") ? whole.find(':') : std::min(whole.find(" ("), whole.find(", "));
-  const std::array<Words, 4> forms{whole, whole.substr(0, bare), brief, Words()};
+  const Words bare = whole.substr(
+      0, whole.starts_with("snapshot") ? whole.find(':') : std::min(whole.find(" ("), whole.find(", ")));
+  const Words& shortest = !brief.empty() && brief.size() < bare.size() ? brief : bare;
+  const Words& longest = length == Length::Whole ? whole : length == Length::Bare ? bare : shortest;
+  const std::array<Words, 4> forms{longest, length == Length::Whole ? bare : longest, shortest, Words()};
   const auto size_of = [&](const Words& label) {
     return label.empty()
                ? Vec2{std::max(count, 12 * stage.scale()), (count > 0 ? 16.0F : 12.0F) * stage.scale()}
@@ -148,6 +157,49 @@ void locate_messages(Stage& stage, WaitingStack& stack) {
         view.message.to == stack.message->message.to)
       stage.message_at[i] = stack.at;
   }
+}
+
+bool lacks_label(const WaitingStack& stack) { return stack.label.empty(); }
+
+// Places the stacks that have no label yet, and reserves their room. If one is left with a dot, all of them begin again
+// with shorter words. A crowd has dots anyway.
+void place_stacks(Stage& stage, LabelPlacer& placer) {
+  constexpr std::size_t kCrowd = 16;
+  const auto place_all = [&](LabelPlacer& room, Length length) {
+    for (const WaitingStack& stack : stage.stacks) {
+      if (!lacks_label(stack)) room.reserve(stack.box);
+    }
+    for (WaitingStack& stack : stage.stacks) {
+      if (lacks_label(stack)) place_stack(stage, room, stack, length);
+    }
+    return std::count_if(stage.stacks.begin(), stage.stacks.end(), lacks_label);
+  };
+  LabelPlacer room = placer;
+  auto fewest_dots = place_all(room, Length::Whole);
+  for (const Length length : {Length::Bare, Length::Shortest}) {
+    if (fewest_dots == 0 || stage.stacks.size() > kCrowd) break;
+    const Passing<WaitingStack> best = stage.stacks;
+    for (WaitingStack& stack : stage.stacks) stack.label.clear();
+    room = placer;
+    const auto dots = place_all(room, length);
+    if (dots >= fewest_dots) stage.stacks = best;
+    fewest_dots = std::min(fewest_dots, dots);
+  }
+  for (WaitingStack& stack : stage.stacks) {
+    placer.reserve(stack.box);
+    locate_messages(stage, stack);
+  }
+}
+
+// The point of its link that is nearest to a stack.
+Vec2 foot_of(const WaitingStack& stack) {
+  constexpr int kSteps = 64;
+  Vec2 foot = stack.curve.at(0);
+  for (int step = 1; step <= kSteps; ++step) {
+    const Vec2 point = stack.curve.at(stack.end * static_cast<float>(step) / kSteps);
+    if (distance_to(point, stack.box) < distance_to(foot, stack.box)) foot = point;
+  }
+  return foot;
 }
 
 Rgb colour_of_stack(const Stage& stage, const WaitingStack& stack) {
@@ -188,9 +240,8 @@ void lay_out_waiting(Stage& stage) {
   if (chosen_client_stack(stage) == nullptr) stage.kept.client_message.reset();
   if (stage.stacks.empty()) return stage.kept.stack_places.clear();
   LabelPlacer trial = stage.placer;
-  for (WaitingStack& stack : stage.stacks) {
-    place_stack(stage, trial, stack);
-    locate_messages(stage, stack);
+  place_stacks(stage, trial);
+  for (const WaitingStack& stack : stage.stacks) {
     stage.placer.reserve(stack.curve.points(0, stack.end), kCostOfCoveringWay);
     if (stack.box.empty()) continue;
     const Rect& box = stack.box;
@@ -201,18 +252,16 @@ void lay_out_waiting(Stage& stage) {
 }
 
 void settle_waiting(Stage& stage) {
-  Passing<WaitingStack*> displaced;
-  for (WaitingStack& stack : stage.stacks) {
-    const bool stays = !stack.box.empty() && stage.placer.is_free(stack.box.inset(-1, -1));
-    if (stays) {
-      stage.placer.reserve(stack.box);
-    } else {
-      displaced.push_back(&stack);
+  const auto is_displaced = [&](const WaitingStack& stack) {
+    return !stack.box.empty() && !stage.placer.is_free(stack.box.inset(-1, -1));
+  };
+  if (std::any_of(stage.stacks.begin(), stage.stacks.end(), is_displaced)) {
+    for (WaitingStack& stack : stage.stacks) {
+      if (is_displaced(stack)) stack.label.clear();
     }
-  }
-  for (WaitingStack* stack : displaced) {
-    place_stack(stage, stage.placer, *stack);
-    locate_messages(stage, *stack);
+    place_stacks(stage, stage.placer);
+  } else {
+    for (const WaitingStack& stack : stage.stacks) stage.placer.reserve(stack.box);
   }
   stage.kept.stack_places.clear();
   for (WaitingStack& stack : stage.stacks) {
@@ -255,6 +304,11 @@ void draw_waiting(const Stage& stage, const Hovered& hovered) {
         stage, stack.curve.points(0, stack.end),
         {ink(colour_of_stack(stage, stack), is_lost ? 0.6F : 1), 1.5F, is_lost ? 0 : 11 * stage.scale()});
     if (stack.has_cross) draw_lost_cross(stage.ui, stack.curve.at(stack.end), 5.5F);
+    // A label beside its link could be taken for that of another one.
+    if (const Vec2 foot = foot_of(stack); !stack.box.empty() && distance_to(foot, stack.box) > 2) {
+      line(stage.ui.list(), foot, stack.box.center(), ink(colour_of_stack(stage, stack)), 1.5F);
+      stage.ui.list()->AddCircleFilled(im(foot), 3, ink(colour_of_stack(stage, stack)));
+    }
   }
   for (const WaitingStack& stack : stage.stacks) {
     const MessageView* view = stack.message;

@@ -11,6 +11,7 @@
 #include "free_player.h"
 #include "support/test.h"
 #include "viz/actions/acts.h"
+#include "viz/frame/message_words.h"
 #include "viz/video/capture_renderer.h"
 
 namespace raftarium::viz {
@@ -356,6 +357,39 @@ TEST_SUITE("by hand") {
     EXPECT(lecturer.frame().requests.at(0).status == sim::RequestState::Committed);
     lecturer.key(ImGuiKey_U);
     EXPECT(lecturer.frame().digest == digest);
+  }
+
+  TEST_CASE("on a phone too, every link with a message has a label, also beside a read and an election") {
+    for (const char* dialect : kBothDialects) {
+      for (const Vec2 size : {Vec2{1366, 650}, {390, 664}}) {
+        for (std::size_t rival = 1; rival < 5; ++rival) {
+          CAPTURE(dialect);
+          CAPTURE(size.x);
+          CAPTURE(rival);
+          Lecturer lecturer(dialect, size);
+          const auto expect_labels = [&] {
+            const std::vector<NotedText> texts = lecturer.written();
+            for (const MessageView& view : lecturer.frame().messages) {
+              const std::string stack =
+                  base::text("waiting.", view.message.from.value(), '.', view.message.to.value());
+              if (view.waits && !is_routine(view))
+                EXPECT_MESSAGE(!lecturer.words_in(stack, texts).empty(), stack);
+            }
+          };
+          lecturer.at_server(0, "propose");
+          lecturer.push("deliver_next");
+          lecturer.deliver(0, 1);
+          lecturer.at_server(0, "read");
+          lecturer.at_client_message("request", 0, "deliver");
+          expect_labels();
+          lecturer.at_server(rival, "timeout");
+          expect_labels();
+          // The heartbeat before it has become stale, and waits too.
+          if (rival > 1)
+            EXPECT_FALSE(lecturer.sentence_in(lecturer.stack(0, rival)).starts_with("heartbeat"));
+        }
+      }
+    }
   }
 
   TEST_CASE("a stack offers its messages in turn, and the logs show what their sender knows") {
