@@ -218,6 +218,7 @@ void add_messages(const sim::World& world, Frame& frame) {
     // A cut also loses messages that are already in flight.
     view.doomed = flight.fate != sim::LossReason::None ||
                   !world.network().connected(flight.message.from, flight.message.to);
+    view.can_be_saved = view.doomed && flight.fate == sim::LossReason::None;
     view.link_cut = flight.fate == sim::LossReason::LinkCut;
     view.part = flight.part;
     view.parts = flight.parts;
@@ -462,7 +463,7 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   if (looking.ahead) frame.ahead = timeline.next();
   frame.marks = std::move(before.marks);
   take_marks(timeline.marks(), frame.marks);
-  frame.leaders = std::move(before.leaders);
+  frame.leaders = std::move(before.leaders);  // for its memory
   frame.leaders = timeline.history().leaders;
   frame.branches = timeline.branches();
   frame.branch = timeline.branch();

@@ -144,11 +144,12 @@ struct MessageView {
   raft::Message message;
   std::int64_t sent_us = 0;
   std::int64_t deliver_us = 0;
-  double travelled = 0;     // 0..1
-  bool doomed = false;      // will be lost as things are now: its link is cut or the network drops it
-  bool link_cut = false;    // its link was cut before it was sent
-  bool times_known = true;  // false: only `travelled` tells where it is
-  std::uint64_t part = 1;   // of a snapshot
+  double travelled = 0;       // 0..1
+  bool doomed = false;        // will be lost as things are now: its link is cut or the network drops it
+  bool link_cut = false;      // its link was cut before it was sent
+  bool can_be_saved = false;  // it is doomed, but arrives if its link is healed in time
+  bool times_known = true;    // false: only `travelled` tells where it is
+  std::uint64_t part = 1;     // of a snapshot
   std::uint64_t parts = 1;
   raft::Refusal reason = raft::Refusal::None;  // why a vote was rejected, if that is known
   bool is_probe =

@@ -135,6 +135,10 @@ Words name_of_client_message(const Frame& frame, const ClientMessageView& messag
          message.label;
 }
 
+const char* fate_in_words(const MessageView& view) {
+  return view.can_be_saved ? "lost unless its link heals" : view.doomed ? "will be lost" : "";
+}
+
 const char* brief_label_of(const raft::Message& message) {
   using Type = raft::MessageType;
   if (raft::is_response(message.type)) return message.reject ? "no" : "ok";

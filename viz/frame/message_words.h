@@ -13,6 +13,8 @@ const char* words_of_message(raft::MessageType type, bool refuses, bool has_entr
 Words label_of(const Frame& frame, const MessageView& view);
 // The same for a message that waits on a paused stage. It names entries by what they hold: "x=8", "has x=8".
 Words waiting_label_of(const Frame& frame, const MessageView& view);
+// "will be lost". Empty unless the message is doomed.
+const char* fate_in_words(const MessageView& view);
 // "Request to S1: write x=1"
 Words name_of_client_message(const Frame& frame, const ClientMessageView& message);
 // One word for a small stage; may be empty.

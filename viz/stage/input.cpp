@@ -282,9 +282,9 @@ void hint(const Stage& stage, const Hovered& hovered) {
       return;  // it would cover the message's buttons
     const raft::Message& m = hovered.message->message;
     const Words way = link_name(stage.frame, m.from, m.to) + "  ";
-    ui.tooltip_now(
-        words_of_message(m.type, m.reject, !m.entries.empty(), m.heartbeat),
-        way + label_of(stage.frame, *hovered.message) + (hovered.message->doomed ? ", will be lost" : ""));
+    ui.tooltip_now(words_of_message(m.type, m.reject, !m.entries.empty(), m.heartbeat),
+                   way + label_of(stage.frame, *hovered.message) + (hovered.message->doomed ? ", " : "") +
+                       fate_in_words(*hovered.message));
   } else if (hovered.request != nullptr) {
     hint_of_mark(stage, *hovered.request);
   } else if (hovered.site != nullptr &&

@@ -139,8 +139,8 @@ void list_stage(const Stage& stage) {
   for (const MessageView& view : frame.messages) {
     if (++spoken_messages > (view.waits ? kMaxSpokenWaiting : kMaxSpoken)) continue;
     const raft::Message& m = view.message;
-    const Words name = "Message " + from_to(frame, m.from, m.to) +
-                       (view.doomed ? ", will be lost: " : ": ") +
+    const Words name = "Message " + from_to(frame, m.from, m.to) + (view.doomed ? ", " : "") +
+                       fate_in_words(view) + ": " +
                        words_of_message(m.type, m.reject, !m.entries.empty(), m.heartbeat) + " (" +
                        label_of(frame, view) + ")";
     if (is_wanted("message." + digits(view.id), name, "stage.messages", selected.message == view.id))

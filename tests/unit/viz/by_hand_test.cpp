@@ -476,6 +476,26 @@ TEST_SUITE("by hand") {
     }
   }
 
+  TEST_CASE("a heal saves a message that was sent before the cut, but not one that was sent into it") {
+    for (const bool is_sent_first : {true, false}) {
+      Lecturer lecturer("paper");
+      if (!is_sent_first) lecturer.at_server(1, "isolate");
+      lecturer.at_server(0, "propose");
+      lecturer.push("deliver_next");
+      if (is_sent_first) lecturer.at_server(1, "isolate");
+      const std::vector<MessageView>& messages = lecturer.frame().messages;
+      const auto entry = std::find_if(messages.begin(), messages.end(), [&](const MessageView& view) {
+        return view.message.to == lecturer.ids[1] && !view.message.entries.empty();
+      });
+      REQUIRE(entry != messages.end());
+      EXPECT(std::string(fate_in_words(*entry)) ==
+             (is_sent_first ? "lost unless its link heals" : "will be lost"));
+      lecturer.push("try.undo_split");
+      lecturer.deliver(0, 1);
+      EXPECT(lecturer.log_of(1) == (is_sent_first ? "x=1" : ""));
+    }
+  }
+
   TEST_CASE("a retry that commits together with its first attempt is skipped") {
     Lecturer lecturer("paper");
     lecturer.at_server(0, "propose");

@@ -78,7 +78,10 @@ void draw_result(raft::MessageType type, bool rejects, const Words& more, Sheet&
 void draw_message_sheet(const MessageView& view, const Asked& asked, Ui& ui, Sheet& sheet) {
   using Type = raft::MessageType;
   const raft::Message& m = view.message;
-  draw_message_head(asked.frame, m, !m.entries.empty(), view.doomed ? "will be lost" : "in flight",
+  draw_message_head(asked.frame, m, !m.entries.empty(),
+                    view.can_be_saved ? "link is cut"
+                    : view.doomed     ? fate_in_words(view)
+                                      : "in flight",
                     view.doomed ? ui.theme().bad : ui.theme().muted, sheet);
   if (m.type == Type::MsgApp) sheet.pair("prevLogTerm", digits(m.log_term.value()));
   if (m.type == Type::MsgVote || m.type == Type::MsgPreVote)
@@ -101,7 +104,10 @@ void draw_message_sheet(const MessageView& view, const Asked& asked, Ui& ui, She
   draw_result(m.type, m.reject, has_hint ? ", retry from " + digits(m.reject_hint.value() + 1) : Words(),
               sheet);
   sheet.pair("Sent", text::seconds(view.sent_us) + " s");
-  sheet.pair(view.doomed ? "Lost at" : "Arrives", text::seconds(view.deliver_us) + " s");
+  sheet.pair(view.can_be_saved ? "Lost if still cut at"
+             : view.doomed     ? "Lost at"
+                               : "Arrives",
+             text::seconds(view.deliver_us) + " s");
   sheet.offers(message_offers(asked.frame, view), asked);
 }
 
