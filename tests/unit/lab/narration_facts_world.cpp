@@ -274,6 +274,10 @@ constexpr Sentence kWorld[] = {
               !is_empty_disk(s.after, who(s)) &&
               s.after.member(who(s)).storage().snapshot().snapshot->term.is_zero();
      }},
+    {"It remembers its vote for itself.",
+     [](const Said& s) { return status(s.after, who(s)).hard_state.vote == who(s); }},
+    {"It remembers its vote for {S}.",
+     [](const Said& s) { return status(s.after, who(s)).hard_state.vote == s.who(); }},
     {"{S} is paused.", [](const Said& s) { return s.after.process(s.who()) == Process::Paused; }},
     {"Its clock stops, and incoming messages queue up.",
      [](const Said& s) { return s.after.process(who(s)) == Process::Paused; }},

@@ -496,6 +496,20 @@ TEST_SUITE("by hand") {
     }
   }
 
+  TEST_CASE("a restart says which vote the server remembers") {
+    Lecturer lecturer("paper");
+    lecturer.at_server(1, "timeout");
+    lecturer.deliver(1, 2);
+    for (const std::size_t who : {2U, 1U}) {
+      lecturer.at_server(who, "crash");
+      lecturer.at_server(who, "restart");
+    }
+    lecturer.expect_said(
+        "{2} restarts. It recovers term 2 and an empty log. It remembers its vote for {1}.");
+    lecturer.expect_said(
+        "{1} restarts. It recovers term 2 and an empty log. It remembers its vote for itself.");
+  }
+
   TEST_CASE("a retry that commits together with its first attempt is skipped") {
     Lecturer lecturer("paper");
     lecturer.at_server(0, "propose");

@@ -107,6 +107,12 @@ std::string about_recovered_state(const member::Member& member) {
   return text(term, ", a snapshot through index ", snapshot.index, " and ", log, ".");
 }
 
+std::string about_recovered_vote(const sim::World& world, raft::NodeId node) {
+  const raft::NodeId vote = world.member(node).status().hard_state.vote;
+  if (vote == raft::kNone) return "";
+  return text(" It remembers its vote for ", vote == node ? "itself" : world.name(vote), ".");
+}
+
 std::string about_lost_snapshot(const Memory& memory, raft::NodeId node) {
   const raft::Index index = memory.lost_snapshot(node);
   return index.is_zero() ? ""
@@ -150,7 +156,8 @@ Told about_restart(const sim::World& world, const Memory& memory, const sim::Com
       return {text(who, " restarts with an empty disk."), state + lost_snapshot + lost};
     return {text(who, " restarts."), "It had not persisted anything yet. " + state + lost_snapshot};
   }
-  return {text(who, " restarts."), about_recovered_state(member) + lost_snapshot + lost};
+  return {text(who, " restarts."),
+          about_recovered_state(member) + lost_snapshot + lost + about_recovered_vote(world, command.node)};
 }
 
 }  // namespace raftarium::lab
