@@ -252,6 +252,7 @@ RequestView view_of(const sim::World& world, const sim::Request& request) {
   view.session = !request.no_session;
   view.index = request.effect_index();
   view.read = request.is_read();
+  view.has_failed = request.state == sim::RequestState::Committed && !view.read && !request.succeeded;
   view.key = base::one_line(request.key());
   if (request.kind == sim::Request::Kind::Put)
     view.written = kept_without_padding(base::one_line(request.written()));

@@ -197,6 +197,7 @@ struct RequestView {
   std::string key{};
   std::optional<std::string> written{};  // the value of a write; nullopt for other requests
   std::uint64_t client = 0;              // as in EntryView
+  bool has_failed = false;               // it is committed, but its condition did not hold
   std::string missed{};                  // of a stale read: the acknowledged write, as "x=6"
 
   // Whether `index` is the request's place in the log.

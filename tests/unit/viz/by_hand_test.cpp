@@ -91,7 +91,7 @@ class Lecturer : public FreePlayer {
   }
 
   // Somebody else watches the shared link to its end, and has seen every move on the way.
-  void finish(int max_moves) {
+  void finish(int max_moves, const std::string& outcome = "") {
     if (std::getenv("RAFTARIUM_TRACE") != nullptr) std::printf("%s\n", said_.c_str());
     EXPECT(moves_ <= max_moves);
     EXPECT(frame().time_us == paused_us_);
@@ -112,6 +112,8 @@ class Lecturer : public FreePlayer {
       seen.insert(viewer.frame().event);
       EXPECT(viewer.frame().digest == digest);
       EXPECT(seen.size() == actions);
+      const std::string& end = viewer.app().workbench().chrome().card->text.at(0).phrases.at(0).text;
+      EXPECT_MESSAGE(end.find(outcome) != std::string::npos, end);
     }
     take_over();
   }
@@ -198,7 +200,8 @@ TEST_SUITE("by hand") {
         EXPECT(lecturer.log_of(1) == "X=1 X=2");
         lecturer.expect_said("{1} appends");
         lecturer.expect_said("{2} votes for {1}");
-        lecturer.finish(10);
+        lecturer.finish(
+            10, "write x=1 has no reply, but it is committed. The client's write x=2 is acknowledged.");
       }
     }
   }
@@ -215,7 +218,7 @@ TEST_SUITE("by hand") {
       EXPECT(lecturer.log_of(1).size() == 3);
       lecturer.expect_said("{1} refuses");
       lecturer.expect_said("{1}'s log is overwritten");
-      lecturer.finish(10);
+      lecturer.finish(10, "write x=1 has no reply. It is in 1 log, and not committed.");
     }
   }
 
@@ -296,7 +299,7 @@ TEST_SUITE("by hand") {
       EXPECT(lecturer.sentence_in("one_read." + id).starts_with("#2 ReadIndex: waits"));
       EXPECT_FALSE(lecturer.has("read_note." + id));
       lecturer.expect_said("answers from its own state, which is stale");
-      lecturer.finish(10);
+      lecturer.finish(10, "read of x has no reply. The client's read of x returned no x, which is stale.");
     }
   }
 

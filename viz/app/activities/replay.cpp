@@ -113,7 +113,7 @@ void Replay::stop_at_end() {
   bench().compare_with_recording();
   Card card;
   card.title = "End of the replay";
-  card.text.push_back(lab::paragraph(kept(summary_of(bench().screen().frame()))));
+  card.text.push_back(lab::paragraph(kept(outcome_of(bench().screen().frame()))));
   card.button = "Watch again";
   card.hint = "Take over";
   card.keeps_caption = true;
