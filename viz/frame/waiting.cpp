@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/encoding.h"
+#include "sim/moves.h"
 #include "viz/frame/entry_words.h"
 #include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
@@ -60,8 +61,7 @@ void add_clients(const sim::World& world, Frame& frame) {
   for (const RequestView& request : frame.requests) {
     const bool is_single =
         request.open && world.requests()[static_cast<std::size_t>(request.id - 1)].load == 0;
-    if (is_single && world.check({.kind = sim::Command::Kind::Retry, .request = request.id}))
-      waiting.retries.push_back(request.id);
+    if (is_single && sim::check_retry(world, request.id, in_flight)) waiting.retries.push_back(request.id);
   }
 }
 
@@ -76,8 +76,9 @@ void add_waiting(const lab::Timeline& timeline, bool is_shown, Frame& frame) {
         return mark.time_us == frame.time_us && mark.event != 0 && mark.event <= frame.event;
       });
   add_clients(world, frame);
+  auto next_flight = world.flights().begin();  // the frame has them in the same order
   for (MessageView& view : frame.messages) {
-    const sim::Flight& flight = world.flights().at(view.id);
+    const sim::Flight& flight = (next_flight++)->second;
     view.is_held = world.is_held(flight);
     view.is_delayed = flight.own_us > flight.planned_us;
     // The user may have asked for these heartbeats.

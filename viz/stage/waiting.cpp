@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <optional>
 
 #include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
@@ -21,19 +22,30 @@ bool is_reply(const WaitingStack& stack) {
   return stack.client != nullptr ? stack.client->is_reply : raft::is_response(stack.message->message.type);
 }
 
+// The index in Stage::stacks of each link's stack. Under load, there are thousands of messages to look up.
+class StackIndex {
+ public:
+  std::optional<std::uint16_t>& of(const MessageView& view) {
+    return places_.at(static_cast<std::size_t>(view.message.from.value() * kIds + view.message.to.value()));
+  }
+
+ private:
+  static constexpr std::size_t kIds = sim::kMaxMembers + 1;
+  std::array<std::optional<std::uint16_t>, kIds * kIds> places_{};
+};
+
 void stack_server_messages(Stage& stage) {
+  StackIndex index;
   for (const MessageView& view : stage.frame.messages) {
     const Route* route = view.waits ? route_of(stage, view.message.from, view.message.to) : nullptr;
     if (route == nullptr) continue;
-    const auto stack =
-        std::find_if(stage.stacks.begin(), stage.stacks.end(), [&](const WaitingStack& other) {
-          return other.message != nullptr && other.message->message.from == view.message.from &&
-                 other.message->message.to == view.message.to;
-        });
-    if (stack == stage.stacks.end()) {
+    std::optional<std::uint16_t>& place = index.of(view);
+    if (!place) {
+      place = static_cast<std::uint16_t>(stage.stacks.size());
       stage.stacks.push_back({route->curve, &view, nullptr, 1, end_of_way(view, *route)});
       continue;
     }
+    WaitingStack* stack = &stage.stacks[*place];
     ++stack->count;
     // A heartbeat does not hide an entry.
     const bool is_in_front =
@@ -149,13 +161,17 @@ void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack, L
   }
 }
 
-void locate_messages(Stage& stage, WaitingStack& stack) {
-  stack.at = stack.box.empty() ? stack.curve.at(home_of(stack)) : stack.box.center();
-  for (std::size_t i = 0; i < stage.frame.messages.size() && stack.message != nullptr; ++i) {
+void locate_messages(Stage& stage) {
+  StackIndex index;
+  for (std::size_t i = 0; i < stage.stacks.size(); ++i) {
+    WaitingStack& stack = stage.stacks[i];
+    stack.at = stack.box.empty() ? stack.curve.at(home_of(stack)) : stack.box.center();
+    if (stack.message != nullptr) index.of(*stack.message) = static_cast<std::uint16_t>(i);
+  }
+  for (std::size_t i = 0; i < stage.frame.messages.size(); ++i) {
     const MessageView& view = stage.frame.messages[i];
-    if (view.waits && view.message.from == stack.message->message.from &&
-        view.message.to == stack.message->message.to)
-      stage.message_at[i] = stack.at;
+    if (!view.waits || route_of(stage, view.message.from, view.message.to) == nullptr) continue;
+    stage.message_at[i] = stage.stacks[index.of(view).value()].at;
   }
 }
 
@@ -185,10 +201,8 @@ void place_stacks(Stage& stage, LabelPlacer& placer) {
     if (dots >= fewest_dots) stage.stacks = best;
     fewest_dots = std::min(fewest_dots, dots);
   }
-  for (WaitingStack& stack : stage.stacks) {
-    placer.reserve(stack.box);
-    locate_messages(stage, stack);
-  }
+  for (const WaitingStack& stack : stage.stacks) placer.reserve(stack.box);
+  locate_messages(stage);
 }
 
 // The point of its link that is nearest to a stack.

@@ -15,6 +15,6 @@ raftarium_module(
     network.h packet_network.h packet_network_inl.h quorum.h streams.h violations.h world.h
     new_settings.h operations.h quantities.h safety_rules.h sites.h tails.h timers.h world_config.h
     apply_queue.h attempts.h changed_rules.h client_histories.h first_follower.h member_state.h placeholders.h
-    read_names.h torn_write.h fixes.h
+    moves.h read_names.h torn_write.h fixes.h
     old_versions/known_bugs.h old_versions/wording.h
   DEPENDS member storage raft kv base)

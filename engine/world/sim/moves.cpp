@@ -1,11 +1,12 @@
 // Moves by hand: commands that do at once what the network, a timer or a disk would do later. No time passes.
 
+#include "sim/moves.h"
+
 #include <algorithm>
 #include <vector>
 
 #include "base/text.h"
 #include "raft/core.h"
-#include "sim/world.h"
 
 namespace raftarium::sim {
 
@@ -19,6 +20,20 @@ ClientMessage client_message_of(const Command& command) {
 bool is_busy(const Replica& r) { return !r.waiting.empty() || r.waits_for_disk(); }
 
 }  // namespace
+
+base::Status check_retry(const World& world, std::uint64_t request,
+                         std::span<const ClientMessage> in_flight) {
+  const std::string which = base::text("request ", request);
+  if (request > world.requests().size()) return base::Error{"there is no " + which};
+  const Request& sent = world.requests()[static_cast<std::size_t>(request - 1)];
+  if (sent.state != RequestState::Waiting) return base::Error{which + " has ended"};
+  if (world.now_us() >= sent.sent_us + world.config().request_deadline_us)
+    return base::Error{"the deadline of " + which + " has passed"};
+  const auto is_its_own = [&](const ClientMessage& message) { return message.request == request; };
+  if (sent.has_answer() || std::any_of(in_flight.begin(), in_flight.end(), is_its_own))
+    return base::Error{which + " or its reply is still in flight"};
+  return {};
+}
 
 std::vector<ClientMessage> World::client_messages() const {
   std::vector<ClientMessage> messages;
@@ -48,19 +63,7 @@ base::Status World::check_move(const Command& command) const {
       return {};
     return base::Error{"no message is in flight"};
   }
-  if (command.kind == Kind::Retry) {
-    const std::string which = base::text("request ", command.request);
-    if (command.request > requests().size()) return base::Error{"there is no " + which};
-    const Request& request = requests()[static_cast<std::size_t>(command.request - 1)];
-    if (request.state != RequestState::Waiting) return base::Error{which + " has ended"};
-    if (now_us_ >= request.sent_us + config_.request_deadline_us)
-      return base::Error{"the deadline of " + which + " has passed"};
-    const auto is_its_own = [&](const ClientMessage& message) { return message.request == request.id; };
-    const std::vector<ClientMessage> in_flight = client_messages();
-    if (request.has_answer() || std::any_of(in_flight.begin(), in_flight.end(), is_its_own))
-      return base::Error{which + " or its reply is still in flight"};
-    return {};
-  }
+  if (command.kind == Kind::Retry) return check_retry(*this, command.request, client_messages());
   const Replica& r = replica(command.node);
   const std::string who = name(command.node);
   if (command.kind == Kind::FinishSync) {
