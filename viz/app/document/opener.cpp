@@ -349,12 +349,12 @@ void Opener::seek_as_linked(const std::string& link) {
 Opener::Job Opener::open_document(const classroom::Content& content) {
   auto session = document_to_open(content);
   if (!session) co_return session.error();
-  const lab::Answer* origin = classroom::find_answer(session->name).answer;
+  // A file has no query to name the answer from which its run came, but that run is named after the answer.
+  const lab::Answer* origin = content.link.empty() ? classroom::find_answer(session->name).answer : nullptr;
   Job continued = continue_session(std::move(*session), {}, !content.link.empty());
   const base::Status opened = co_await continued;
   if (!opened) co_return opened;
-  // A file has no query to name the answer from which its run came, but that run is named after the answer.
-  if (content.link.empty() && origin != nullptr && origin->run) {
+  if (origin != nullptr && origin->run) {
     bench_.selection().stage.rows = origin->run->has_rows;
     bench_.notices().report(answers_.show(origin->id));
   }

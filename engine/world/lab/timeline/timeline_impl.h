@@ -198,6 +198,7 @@ struct Timeline::Impl {
   // Goes forward to before the first step of that time. Stays if the clock is there already.
   Resumable<> begin_instant(sim::TimeUs time_us) {
     if (time_us <= world().now_us()) co_return;
+    skip_ahead([&](const sim::World& w) { return w.now_us() < time_us; });
     co_await advance_while([this, time_us] { return has_step_by(time_us - 1); });
     arrive(time_us);
     while (run.is_before(sim::Place{}, here().journal)) advance_one();
