@@ -44,6 +44,8 @@ struct Laboratory {
       files.video = session;
       files.video_view = view;
     };
+    made.choose_files = [] {};
+    made.search = [](const std::string&) {};
     made.keep = [this](const std::string& name, const std::string& text) { store[name] = text; };
     made.kept = [this](const std::string& name) { return store[name]; };
     made.changed = [this](const std::string& now, const std::string&) { address = now; };

@@ -65,8 +65,10 @@ struct TopMenu {
     if (ui.find_region("branches") == nullptr) add("branches");
     if (!chrome.file_menu.is_offered) add("open");
     if (!has_suggestions) add("ask");
-    for (const char* name : {"search", "edit.list"}) add(name);
-    if (!ui.narrow()) add("edit.moment");
+    add("search");
+    if (!ui.narrow()) {
+      for (const char* name : {"edit.list", "edit.moment"}) add(name);
+    }
     const bool lacks_tabs = selection.guide.is_lesson() || chrome.shows_exercise();
     if (lacks_tabs && selection.rulebook.offered && ui.find_region("lesson_rules") == nullptr)
       rows.push_back({"rules_tab", selection.shows_rules() ? "Hide the rules" : "Show the rules", "", "",
@@ -74,7 +76,8 @@ struct TopMenu {
     if (selection.code.offered && (lacks_tabs || (selection.presenting && !ui.narrow())))
       rows.push_back({"code", selection.shows_code() ? "Hide the code" : "Show the code", "", "", "", "",
                       ToggleTab{Tab::Code}});
-    add("present", selection.presenting ? "Exit presentation mode" : nullptr);
+    if (!ui.narrow() || selection.presenting)
+      add("present", selection.presenting ? "Exit presentation mode" : nullptr);
     if (ui.find_region("help") != nullptr) return add("edit.heading");
     add("theme", ui.theme().dark ? "Light theme" : "Dark theme");
     add("help");
