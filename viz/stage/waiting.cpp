@@ -15,6 +15,10 @@ namespace {
 
 constexpr float kCostOfCoveringWay = 20;
 constexpr float kCostOfCoveringLabel = 60;
+constexpr std::size_t kCrowd = 16;  // more stacks than this cannot all have a label
+// How many places beside its link a label tries. They alternate between the sides, half its height apart.
+constexpr int kNearAside = 4;
+constexpr int kFarAside = 16;
 
 Pen stack_pen(const Stage& stage, Rgb color = 0) { return stage.ui.semibold(stage.font, color); }
 
@@ -147,18 +151,24 @@ void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack, L
     const Rect kept = box_around(last->at, size_of(forms.at(i)));
     if (placer.is_free(kept.inset(-1, -1))) return take(forms.at(i), kept);
   }
-  // Only the clients' messages are white, so they can be told from others even far from their line.
-  const int max_aside = stack.client != nullptr ? 12 : 4;
-  for (std::size_t i = 0; i < forms.size(); ++i) {
-    if (i + 1 < forms.size() && (forms.at(i).empty() || (i > 0 && forms.at(i) == forms.at(i - 1))))
-      continue;
-    const Vec2 size = size_of(forms.at(i));
-    for (int aside = 0; aside <= max_aside; ++aside) {
+  const auto takes = [&](const Words& label, int first_aside, int last_aside) {
+    const Vec2 size = size_of(label);
+    for (int aside = first_aside; aside <= last_aside; ++aside) {
       const Rect box =
           find_place(placer, stack, size + Vec2{4, 4}, static_cast<float>(alternating(aside)) * size.y / 2);
-      if (!box.empty()) return take(forms.at(i), box.inset(2, 2));
+      if (box.empty()) continue;
+      take(label, box.inset(2, 2));
+      return true;
     }
+    return false;
+  };
+  // Only the clients' messages are white, so they can be told from others even far from their line.
+  const int usual = stack.client != nullptr ? kFarAside : kNearAside;
+  for (std::size_t i = 0; i + 1 < forms.size(); ++i) {
+    if ((i == 0 || forms.at(i) != forms.at(i - 1)) && takes(forms.at(i), 0, usual)) return;
   }
+  if (stage.stacks.size() <= kCrowd && takes(shortest, usual + 1, kFarAside)) return;
+  takes({}, 0, usual);
 }
 
 void locate_messages(Stage& stage) {
@@ -178,9 +188,8 @@ void locate_messages(Stage& stage) {
 bool lacks_label(const WaitingStack& stack) { return stack.label.empty(); }
 
 // Places the stacks that have no label yet, and reserves their room. If one is left with a dot, all of them begin again
-// with shorter words. A crowd has dots anyway.
+// with shorter words.
 void place_stacks(Stage& stage, LabelPlacer& placer) {
-  constexpr std::size_t kCrowd = 16;
   const auto place_all = [&](LabelPlacer& room, Length length) {
     for (const WaitingStack& stack : stage.stacks) {
       if (!lacks_label(stack)) room.reserve(stack.box);
