@@ -175,6 +175,7 @@ struct Waiting {
   std::size_t messages = 0;            // of servers and clients, except those that are held or delayed
   std::optional<sim::Command> next;    // delivers the first of them, or else finishes a sync
   std::vector<std::uint64_t> retries;  // the requests that have nothing in flight, and can be retried
+  std::vector<std::size_t> actions;    // those of the present instant, as indexes in Frame::actions
 };
 
 struct RequestView {

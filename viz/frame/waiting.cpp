@@ -71,10 +71,12 @@ void add_waiting(const lab::Timeline& timeline, bool is_shown, Frame& frame) {
   const sim::World& world = timeline.world();
   Waiting& waiting = frame.waiting;
   waiting.is_shown = is_shown;
-  waiting.is_by_hand =
-      std::any_of(frame.actions->begin(), frame.actions->end(), [&](const lab::ActionMark& mark) {
-        return mark.time_us == frame.time_us && mark.event != 0 && mark.event <= frame.event;
-      });
+  for (std::size_t i = 0; i < frame.actions->size(); ++i) {
+    const lab::ActionMark& mark = (*frame.actions)[i];
+    if (mark.time_us != frame.time_us) continue;
+    waiting.actions.push_back(i);
+    waiting.is_by_hand = waiting.is_by_hand || (mark.event != 0 && mark.event <= frame.event);
+  }
   add_clients(world, frame);
   auto next_flight = world.flights().begin();  // the frame has them in the same order
   for (MessageView& view : frame.messages) {

@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <limits>
 #include <optional>
+#include <utility>
 
 #include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
@@ -106,11 +108,10 @@ float home_of(const WaitingStack& stack) {
 int alternating(int step) { return step % 2 == 0 ? step / 2 : -(step + 1) / 2; }
 
 // The free place on its link that is nearest to its home, moved `aside` px from the line. Empty if there is none.
-Rect find_place(const LabelPlacer& placer, const WaitingStack& stack, Vec2 size, float aside) {
-  constexpr int kSteps = 32;
+Rect find_place(const LabelPlacer& placer, const WaitingStack& stack, Vec2 size, float aside, int steps) {
   const Vec2 way = normalised(stack.curve.at(1) - stack.curve.at(0));
-  for (int step = 0; step <= kSteps; ++step) {
-    const float at = home_of(stack) + static_cast<float>(alternating(step)) / kSteps;
+  for (int step = 0; step <= steps; ++step) {
+    const float at = home_of(stack) + static_cast<float>(alternating(step)) / static_cast<float>(steps);
     if (at < 0 || at > 1) continue;
     const Rect box = placer.inside(box_around(stack.curve.at(at) + Vec2{-way.y, way.x} * aside, size));
     if (placer.is_free(box) && distance_to(stack.curve.at(stack.end), box) >= 6) return box;
@@ -151,11 +152,14 @@ void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack, L
     const Rect kept = box_around(last->at, size_of(forms.at(i)));
     if (placer.is_free(kept.inset(-1, -1))) return take(forms.at(i), kept);
   }
+  // In a crowd most places are taken, and trying all of them would slow the frame.
+  const bool is_crowded = stage.stacks.size() > kCrowd;
+  const int steps = is_crowded ? 8 : 32;
   const auto takes = [&](const Words& label, int first_aside, int last_aside) {
     const Vec2 size = size_of(label);
     for (int aside = first_aside; aside <= last_aside; ++aside) {
-      const Rect box =
-          find_place(placer, stack, size + Vec2{4, 4}, static_cast<float>(alternating(aside)) * size.y / 2);
+      const Rect box = find_place(placer, stack, size + Vec2{4, 4},
+                                  static_cast<float>(alternating(aside)) * size.y / 2, steps);
       if (box.empty()) continue;
       take(label, box.inset(2, 2));
       return true;
@@ -163,11 +167,11 @@ void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack, L
     return false;
   };
   // Only the clients' messages are white, so they can be told from others even far from their line.
-  const int usual = stack.client != nullptr ? kFarAside : kNearAside;
+  const int usual = stack.client != nullptr ? kFarAside : is_crowded ? kNearAside / 2 : kNearAside;
   for (std::size_t i = 0; i + 1 < forms.size(); ++i) {
     if ((i == 0 || forms.at(i) != forms.at(i - 1)) && takes(forms.at(i), 0, usual)) return;
   }
-  if (stage.stacks.size() <= kCrowd && takes(shortest, usual + 1, kFarAside)) return;
+  if (!is_crowded && takes(shortest, usual + 1, kFarAside)) return;
   takes({}, 0, usual);
 }
 
@@ -217,10 +221,12 @@ void place_stacks(Stage& stage, LabelPlacer& placer) {
 // The point of its link that is nearest to a stack.
 Vec2 foot_of(const WaitingStack& stack) {
   constexpr int kSteps = 64;
-  Vec2 foot = stack.curve.at(0);
-  for (int step = 1; step <= kSteps; ++step) {
+  Vec2 foot;
+  float nearest = std::numeric_limits<float>::max();
+  for (int step = 0; step <= kSteps && nearest > 0; ++step) {
     const Vec2 point = stack.curve.at(stack.end * static_cast<float>(step) / kSteps);
-    if (distance_to(point, stack.box) < distance_to(foot, stack.box)) foot = point;
+    const float away = distance_to(point, stack.box);
+    if (away < std::exchange(nearest, std::min(nearest, away))) foot = point;
   }
   return foot;
 }
@@ -328,7 +334,8 @@ void draw_waiting(const Stage& stage, const Hovered& hovered) {
         {ink(colour_of_stack(stage, stack), is_lost ? 0.6F : 1), 1.5F, is_lost ? 0 : 11 * stage.scale()});
     if (stack.has_cross) draw_lost_cross(stage.ui, stack.curve.at(stack.end), 5.5F);
     // A label beside its link could be taken for that of another one.
-    if (const Vec2 foot = foot_of(stack); !stack.box.empty() && distance_to(foot, stack.box) > 2) {
+    if (stack.box.empty()) continue;
+    if (const Vec2 foot = foot_of(stack); distance_to(foot, stack.box) > 2) {
       line(stage.ui.list(), foot, stack.box.center(), ink(colour_of_stack(stage, stack)), 1.5F);
       stage.ui.list()->AddCircleFilled(im(foot), 3, ink(colour_of_stack(stage, stack)));
     }

@@ -4,7 +4,10 @@
 #include <array>
 #include <cmath>
 #include <iterator>
+#include <memory>
+#include <span>
 #include <utility>
+#include <vector>
 
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
@@ -22,17 +25,30 @@ struct LaneSpan {
   bool is_second;  // began while the first lane was taken
 };
 
+// The times at which there are moves, in order. A run may have thousands of actions, so they are read only once.
+const std::vector<std::int64_t>& instants_with_moves(const Frame& frame, Ui& ui) {
+  struct Instants {
+    std::shared_ptr<const std::vector<lab::ActionMark>> among;
+    std::vector<std::int64_t> times_us;
+  };
+  Instants& found = ui.kept<Instants>();
+  if (found.among == frame.actions) return found.times_us;
+  found = {frame.actions, {}};
+  for (std::size_t i = 0; frame.actions != nullptr && i < frame.actions->size(); ++i) {
+    const lab::ActionMark& mark = (*frame.actions)[i];
+    if (mark.time_us && sim::is_move(mark.action.command)) found.times_us.push_back(*mark.time_us);
+  }
+  std::sort(found.times_us.begin(), found.times_us.end());
+  return found.times_us;
+}
+
 // Moves by hand take no time, so whole terms may pass in one instant. Each change of leader there gets some room, to the
 // left of the instant.
 class LaneScale {
  public:
-  LaneScale(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon) : scale_(scale) {
-    if (frame.actions == nullptr) return;
-    for (const lab::ActionMark& mark : *frame.actions) {
-      if (mark.time_us && sim::is_move(mark.action.command)) instants_.push_back(*mark.time_us);
-    }
+  LaneScale(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui)
+      : scale_(scale), instants_(instants_with_moves(frame, ui)) {
     if (instants_.empty()) return;
-    std::sort(instants_.begin(), instants_.end());
     for (const lab::LeaderTerm& leader : frame.leaders) {
       if (leader.from_event <= horizon.event) edges_.emplace_back(leader.from_us, leader.from_event);
       if (leader.until_event != 0 && leader.until_event <= horizon.event)
@@ -58,7 +74,7 @@ class LaneScale {
 
  private:
   TimeScale scale_;
-  Passing<std::int64_t> instants_;  // with moves
+  std::span<const std::int64_t> instants_;
   Passing<Edge> edges_;
 };
 
@@ -134,7 +150,7 @@ void draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHor
   const Rect second{area.x, area.y + below, area.w, area.h - below};
   fill(list, first, ink(theme.raised), 3);
   if (is_split) fill(list, second, ink(theme.raised), 3);
-  const LaneScale lanes(frame, scale, horizon);
+  const LaneScale lanes(frame, scale, horizon, ui);
   const float now = lanes.x({frame.time_us, frame.event + 1});
   float last_x = -1;
   for (std::size_t i = 0; i < spans.size(); ++i) {

@@ -11,9 +11,9 @@ MoveStrip move_strip(const Frame& frame, float playhead_x, const Ui& ui, const R
   constexpr float kPitch = 12;  // px from dot to dot, if there is room
   MoveStrip strip;
   if (frame.actions == nullptr || !frame.waiting.is_shown) return strip;
-  for (const lab::ActionMark& mark : *frame.actions) {
-    if (mark.time_us == frame.time_us && mark.state == lab::ActionMark::State::Done)
-      strip.moves.push_back(&mark);
+  for (const std::size_t number : frame.waiting.actions) {
+    const lab::ActionMark& mark = frame.actions->at(number);
+    if (mark.state == lab::ActionMark::State::Done) strip.moves.push_back(&mark);
   }
   if (strip.moves.size() < 2) return {};
   const Words all = digits(strip.moves.size());
