@@ -433,8 +433,8 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
       return match + digits(peer.match.value()) + next + digits(peer.next.value());
     };
     if (peer.id == member.id)
-      rows.push_back(
-          {Kind::Progress, worded("match ", " · next "), worded("", " · "), Callout::Tone::Quiet});
+      rows.push_back({Kind::Progress, worded("match ", stage.ui.narrow() ? "\nnext " : " · next "),
+                      worded("", " · "), Callout::Tone::Quiet});
   }
   // Its disk says that it is syncing.
   if (has_disk_below(stage, stage.index_of(member.id)) && !context.is_selected &&

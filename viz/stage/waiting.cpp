@@ -15,8 +15,8 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr float kCostOfCoveringWay = 20;
-constexpr float kCostOfCoveringLabel = 60;
+constexpr float kCostOfCoveringWay = 40;
+constexpr float kCostOfCoveringLabel = 180;
 constexpr std::size_t kCrowd = 16;  // more stacks than this cannot all have a label
 // How many places beside its link a label tries. They alternate between the sides, half its height apart.
 constexpr int kNearAside = 4;
@@ -67,6 +67,27 @@ bool is_on_same_way(const ClientMessageView& a, const ClientMessageView& b) {
   return a.server == b.server && a.is_reply == b.is_reply;
 }
 
+// A line that passes behind another server would seem to come from that one, so it rather crosses words.
+Curve way_from_client(const Stage& stage, std::size_t server) {
+  const Vec2 to = stage.at[server];
+  const auto passes_server = [&](const Curve& curve) {
+    const Passing<Vec2> points = curve.points();
+    const Polyline way(points.begin(), points.end());
+    return std::any_of(stage.at.begin(), stage.at.end(), [&](Vec2 other) {
+      return !(other == to) && distance_to(other, way) < stage.radius * kServerReach;
+    });
+  };
+  const Curve& usual = stage.route_from_client(server).curve;
+  if (stage.rows || stage.placer.is_clear(usual.points(0.1F)) || !passes_server(usual)) return usual;
+  for (const float bend : {0.0F, 0.2F, -0.2F, 0.4F, -0.4F, 0.6F, -0.6F}) {
+    const Vec2 middle = mix(usual.from, to, 0.5F) + left_of(to - usual.from) * bend;
+    const Curve curve = Curve::through(usual.from, middle,
+                                       to + normalised(middle - to) * (stage.radius * kServerReach + 1));
+    if (!passes_server(curve) && stage.area.contains(curve.at(0.5F))) return curve;
+  }
+  return usual;
+}
+
 void stack_client_messages(Stage& stage) {
   if (stage.client.empty()) return;
   for (const ClientMessageView& view : stage.frame.waiting.clients) {
@@ -75,7 +96,7 @@ void stack_client_messages(Stage& stage) {
           return other.client != nullptr && is_on_same_way(*other.client, view);
         });
     if (stack == stage.stacks.end()) {
-      const Curve& way = stage.route_from_client(stage.index_of(view.server)).curve;
+      const Curve way = way_from_client(stage, stage.index_of(view.server));
       stage.stacks.push_back({view.is_reply ? way.reversed() : way, nullptr, &view});
       continue;
     }
@@ -329,6 +350,14 @@ void choose_client_message(const Stage& stage, const WaitingStack& stack) {
 void draw_waiting(const Stage& stage, const Hovered& hovered) {
   for (const WaitingStack& stack : stage.stacks) {
     const bool is_lost = stack.end < 1;
+    if (const Passing<Vec2> points = stack.client != nullptr ? stack.curve.points() : Passing<Vec2>();
+        !points.empty()) {
+      // The clients are far away, so their line goes on faintly behind words.
+      for (const Vec2 point : points) stage.ui.list()->PathLineTo(im(point));
+      stroke_path(stage.ui.list(), ink(colour_of_stack(stage, stack), 0.45F), 1.5F);
+      arrow_head(stage.ui.list(), points.back(), normalised(points.back() - points[points.size() - 2]),
+                 11 * stage.scale(), ink(colour_of_stack(stage, stack)));
+    }
     draw_stage_line(
         stage, stack.curve.points(0, stack.end),
         {ink(colour_of_stack(stage, stack), is_lost ? 0.6F : 1), 1.5F, is_lost ? 0 : 11 * stage.scale()});
