@@ -501,6 +501,24 @@ TEST_SUITE("by hand") {
     }
   }
 
+  TEST_CASE(
+      "a voter that ignored a pre-vote says why it answers the next one, although no time has passed") {
+    for (const char* fault : {"crash", "isolate"}) {
+      CAPTURE(fault);
+      Lecturer lecturer("etcd");
+      const std::string ignores = base::text("ignores.", lecturer.ids[3].value());
+      elect(lecturer, 1);
+      lecturer.expect_said("It has heard from the leader, {0}, within the last");
+      EXPECT(lecturer.has(ignores));
+      lecturer.at_server(0, fault);
+      lecturer.at_server(1, "timeout");
+      EXPECT_FALSE(lecturer.has(ignores));
+      lecturer.deliver(1, 2);
+      lecturer.expect_said(
+          "{2} would vote for {1}. Their logs are equally up to date. By hand, its silent leader counts as timed out.");
+    }
+  }
+
   TEST_CASE("a restart says which vote the server remembers") {
     Lecturer lecturer("paper");
     lecturer.at_server(1, "timeout");

@@ -422,6 +422,8 @@ class CalloutList {
     const raft::NodeId leader = status_.soft_state.leader;
     const MemberView* heard = find_member(frame_, leader);
     const bool is_alive = heard != nullptr && is_leader(*heard) && reaches(frame_, member_.id, leader);
+    // By hand, the next request would find that leader timed out.
+    if (frame_.waiting.is_by_hand && !is_alive && refusal->event != frame_.event) return;
     const Words why = leader == member_.id
                           ? Words("still leads")
                           : (is_alive ? "still hears " : "just heard ") + server_name(frame_, leader);

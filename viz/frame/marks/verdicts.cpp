@@ -69,13 +69,26 @@ bool has_led(const DecisionMark& mark) {
   return mark.change && mark.change->before.soft_state.role == raft::Role::Leader;
 }
 
-void refine_election(const raft::Decision& decision, const DecisionMark& mark,
+// Whether a voter would have ignored the request, had it not been delivered by hand (World::lapse_leader_contact).
+bool has_skipped_timeout(const ReplayedStep& step, const DecisionMark& mark) {
+  const sim::Event& first = step.after.events().front();
+  if (!mark.change || first.kind != sim::Event::Kind::Acted || !first.command->at_once) return false;
+  const raft::Status& before = mark.change->before;
+  const raft::NodeId leader = before.soft_state.leader;
+  const sim::WorldConfig& own = step.before.config().of(mark.server);
+  return own.check_quorum && leader != raft::kNone && before.election_elapsed_ticks < own.election_ticks &&
+         (step.before.process(leader) != sim::ProcessState::Running ||
+          !step.before.network().connected(leader, mark.server));
+}
+
+void refine_election(const ReplayedStep& step, const raft::Decision& decision, const DecisionMark& mark,
                      DecisionMark::Sentence& one) {
   const bool follows = mark.change && mark.change->after.soft_state.role == raft::Role::Follower;
   switch (decision.rule) {
     case raft::Rule::Vote:
     case raft::Rule::PreVote:
       one.why = reason_of_vote(decision);
+      if (has_skipped_timeout(step, mark)) one.why += " By hand, its silent leader counts as timed out.";
       one.tag = !decision.taken ? (lab::VoteGrounds(decision).is_free  ? "refuses: {p}'s log is behind"
                                    : decision.rule == raft::Rule::Vote ? "refuses"
                                                                        : words_for_taken_vote(decision).tag)
@@ -186,7 +199,7 @@ void refine(const ReplayedStep& step, const raft::Decision& decision, const Deci
       if (decision.peer == raft::kNone) one = {};  // its event has the reason
       break;
     default:
-      refine_election(decision, mark, one);
+      refine_election(step, decision, mark, one);
   }
 }
 
