@@ -266,11 +266,16 @@ void Dispatcher::deliver_more(double real_s) {
       bench.say(base::text("Stopped after ", Deliveries::kMaxMoves, " moves. The cluster is still busy."),
                 false);
     // The last caption is seldom the one that matters.
-    if (!frame.waiting.next && deliveries_.made() > 1)
-      bench.say(kept("All delivered. " + summary_of(frame)), false);
+    if (!frame.waiting.next && deliveries_.made() > 1) {
+      summary_ = {kept("All delivered. " + summary_of(frame)), frame.digest};
+      bench.say(summary_.text, false);
+    }
     to_.sessions.keep();
     bench.refresh();
   }
+  if (!summary_.text.empty() && bench.has_cluster() && bench.timeline().digest() != summary_.digest &&
+      std::exchange(summary_.text, {}) == to_.chrome.notice)
+    bench.notices().dismiss();
   if (std::exchange(to_.chrome.delivers_all, deliveries_.is_running()) || deliveries_.is_running())
     bench.wake();
 }

@@ -49,6 +49,11 @@ class Dispatcher {
 
   Parts to_;
   Deliveries deliveries_;
+  // The notice after "Deliver all", which goes as soon as the run is elsewhere.
+  struct Summary {
+    std::string text;
+    std::uint64_t digest = 0;
+  } summary_;
 };
 
 }  // namespace raftarium::viz

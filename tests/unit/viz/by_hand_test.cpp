@@ -519,6 +519,19 @@ TEST_SUITE("by hand") {
     }
   }
 
+  TEST_CASE("the notice after Deliver all goes with the next action, step or Undo") {
+    for (const ImGuiKey key : {ImGuiKey_P, ImGuiKey_LeftArrow, ImGuiKey_RightArrow, ImGuiKey_U}) {
+      Lecturer lecturer("paper");
+      lecturer.at_server(0, "propose");
+      lecturer.click("deliver_all");
+      for (int i = 0; i < 100 && lecturer.view("notice").empty(); ++i)
+        lecturer.draw(1, Screen::kLongPictureS);
+      REQUIRE(lecturer.view("notice").starts_with("All delivered."));
+      lecturer.key(key);
+      EXPECT_FALSE(lecturer.view("notice").starts_with("All delivered."));
+    }
+  }
+
   TEST_CASE("a restart says which vote the server remembers") {
     Lecturer lecturer("paper");
     lecturer.at_server(1, "timeout");

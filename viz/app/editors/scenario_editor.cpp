@@ -115,9 +115,10 @@ void ScenarioEditor::apply(const ScriptForm& form) {
   bench_.selection().script.form.reset();
   if (lab::to_json(*changed, false) == lab::to_json(before, false)) return;
   if (form.part == ScriptForm::Part::Action) return revise(std::move(*changed), "Edited", form.index);
-  annotate(std::move(*changed), form.part == ScriptForm::Part::Heading
-                                    ? "Title and description changed."
-                                    : "Playback will pause at this moment.");
+  annotate(std::move(*changed),
+           form.part == ScriptForm::Part::Heading
+               ? "Title and description changed."
+               : "Moment named. Playback will pause there, and show its name and text.");
 }
 
 void ScenarioEditor::remove(const ScriptForm& form) {

@@ -103,7 +103,8 @@ void draw_notice(const Chrome& chrome, Ui& ui, const Rect& stage) {
   const Pen pen = ui.medium(type::kSmall, chrome.notice_is_bad ? theme.bad : theme.text);
   const Rect box = place_notice(ui, pen, chrome.notice, stage.inset(16, 10));
   // Drawn in the foreground, because scrolling lists would cover it. A menu must not be covered, though.
-  ImDrawList* const list = ui.popup_is_open() ? ui.list() : ImGui::GetForegroundDrawList();
+  const bool has_menu = ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);  // it may be drawn later
+  ImDrawList* const list = has_menu ? ui.list() : ImGui::GetForegroundDrawList();
   fill(list, box, ink(theme.raised), kCorner);
   outline(list, box, ink(chrome.notice_is_bad ? theme.bad : theme.line), kCorner);
   draw_wrapped(list, pen, box.min() + kNoticePadding, box.w - 2 * kNoticePadding.x, chrome.notice);
