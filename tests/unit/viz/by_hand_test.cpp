@@ -453,6 +453,7 @@ TEST_SUITE("by hand") {
       elect(lecturer, 1);
       expect_at_playhead("timeline.leader.1", base::text('S', lecturer.ids[1].value()));
       EXPECT(lecturer.region("timeline.leader.0").right() < lecturer.region("timeline.no_leader").x);
+      EXPECT(lecturer.has("timeline.instant"));
       // The old leader has not heard of the next one.
       lecturer.at_server(1, "isolate");
       lecturer.at_server(0, "restart");

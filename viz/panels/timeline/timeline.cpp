@@ -91,7 +91,7 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const float wheel = it.hovered ? ImGui::GetIO().MouseWheel : 0;
   if (wheel != 0) commands.steer(cmd::Step{wheel > 0 ? Direction::Back : Direction::Forward, true});
 
-  draw_leader_lanes(frame, scale, horizon, ui, lanes);
+  const Rect bracket = draw_leader_lanes(frame, scale, horizon, ui, lanes);
   draw_branches(branches, ui, lanes);
   const Rect playhead{scale.x(frame.time_us) - 1.5F, lanes.y - 4, 3, lanes.h + 6};
   fill(list, playhead.inset(-1, 0), ink(theme.panel), 2);
@@ -99,6 +99,14 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   ui.region("playhead", playhead);
   draw_text(list, pen, {lanes.x, times_y}, "0 s");
   draw_text(list, pen, {end_x, times_y}, end_words);
+  // On a phone, the clock has the middle of this line.
+  const float free_x = std::max(bracket.x, ui.narrow() ? area.center().x + 34 : chips_x);
+  const Rect note{free_x, times_y - 6, std::min(bracket.right(), end_x - 8) - free_x, 12};
+  if (const char* words = note.w < 100 ? "no time" : "no time passes";
+      branches.empty() && text_width(pen, words) <= note.w) {
+    draw_text(list, pen, note.center() + Vec2{0, 2}, words, Align::Center);
+    ui.region("timeline.instant", note);
+  }
   if (!ui.narrow()) return;
   const Pen clock = ui.mono(type::kSmall, theme.text);
   const Words now = text::seconds(frame.time_us) + " s";

@@ -72,6 +72,17 @@ class LaneScale {
     return instant - width * static_cast<float>(last - at(edge));
   }
 
+  // From the first change of leader in each such instant to the instant itself.
+  Passing<std::pair<float, float>> stretches() const {
+    Passing<std::pair<float, float>> all;
+    for (const Edge& edge : edges_) {
+      const float instant = scale_.x(edge.first);
+      if (x(edge) < instant && (all.empty() || all.back().second != instant))
+        all.emplace_back(x(edge), instant);
+    }
+    return all;
+  }
+
  private:
   TimeScale scale_;
   std::span<const std::int64_t> instants_;
@@ -138,7 +149,7 @@ bool leaders_overlap(const Frame& frame, const TimeHorizon& horizon) {
   return std::any_of(spans.begin(), spans.end(), [](const LaneSpan& span) { return span.is_second; });
 }
 
-void draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui,
+Rect draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui,
                        const Rect& area) {
   constexpr float kOlderStrip = 5;  // px of an older leader that stay visible in a single lane
   const Theme& theme = ui.theme();
@@ -187,6 +198,14 @@ void draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHor
             : server_name(frame, span.leader->node) + " leads term " + digits(span.leader->term.value()),
         text::seconds(span.from.first) + " – " + text::seconds(span.until.first) + " s");
   }
+  Rect bracket;
+  for (const auto& [from, to] : lanes.stretches()) {
+    bracket = {from, area.bottom() - 1, to - from, 4};
+    for (const Vec2 point : {bracket.min(), {from, bracket.bottom()}, bracket.max(), {to, bracket.y}})
+      list->PathLineTo(im(point));
+    stroke_path(list, ink(theme.text), 1);
+  }
+  return bracket;
 }
 
 }  // namespace raftarium::viz
