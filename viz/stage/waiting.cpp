@@ -15,8 +15,8 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr float kCostOfCoveringWay = 40;
-constexpr float kCostOfCoveringLabel = 180;
+constexpr float kCostOfCoveringWay = 20;
+constexpr float kCostOfCoveringLabel = 140;
 constexpr std::size_t kCrowd = 16;  // more stacks than this cannot all have a label
 // How many places beside its link a label tries. They alternate between the sides, half its height apart.
 constexpr int kNearAside = 4;
@@ -67,23 +67,29 @@ bool is_on_same_way(const ClientMessageView& a, const ClientMessageView& b) {
   return a.server == b.server && a.is_reply == b.is_reply;
 }
 
-// A line that passes behind another server would seem to come from that one, so it rather crosses words.
+// A line that passes behind another server would seem to come from that one, so it rather passes behind words.
 Curve way_from_client(const Stage& stage, std::size_t server) {
   const Vec2 to = stage.at[server];
   const auto passes_server = [&](const Curve& curve) {
     const Passing<Vec2> points = curve.points();
-    const Polyline way(points.begin(), points.end());
     return std::any_of(stage.at.begin(), stage.at.end(), [&](Vec2 other) {
-      return !(other == to) && distance_to(other, way) < stage.radius * kServerReach;
+      for (std::size_t i = 1; i < points.size() && !(other == to); ++i) {
+        if (distance_to_segment(other, points[i - 1], points[i]) < stage.radius * kServerReach) return true;
+      }
+      return false;
     });
   };
   const Curve& usual = stage.route_from_client(server).curve;
   if (stage.rows || stage.placer.is_clear(usual.points(0.1F)) || !passes_server(usual)) return usual;
-  for (const float bend : {0.0F, 0.2F, -0.2F, 0.4F, -0.4F, 0.6F, -0.6F}) {
-    const Vec2 middle = mix(usual.from, to, 0.5F) + left_of(to - usual.from) * bend;
-    const Curve curve = Curve::through(usual.from, middle,
-                                       to + normalised(middle - to) * (stage.radius * kServerReach + 1));
-    if (!passes_server(curve) && stage.area.contains(curve.at(0.5F))) return curve;
+  for (const bool needs_clear_tip : {true, false}) {
+    for (const float bend : {0.0F, 0.1F, -0.1F, 0.2F, -0.2F, 0.4F, -0.4F, 0.6F, -0.6F}) {
+      const Vec2 middle = mix(usual.from, to, 0.5F) + left_of(to - usual.from) * bend;
+      const Curve curve = Curve::through(usual.from, middle,
+                                         to + normalised(middle - to) * (stage.radius * kServerReach + 1));
+      if (!passes_server(curve) && stage.area.contains(curve.at(0.5F)) &&
+          (!needs_clear_tip || stage.placer.is_clear(curve.points(0.9F))))
+        return curve;
+    }
   }
   return usual;
 }
@@ -278,6 +284,26 @@ void draw_stack(const Stage& stage, const WaitingStack& stack, bool is_chosen, b
   draw_text(ui.list(), count_pen(stage), count.center(), digits(stack.count), Align::Center);
 }
 
+// Lines pass behind the room of a log. If that is empty, the gap would hide where a client's line comes from.
+void draw_across_empty_logs(const Stage& stage, const WaitingStack& stack) {
+  if (stage.rows || stage.half != Stage::Half::Whole || shows_disks(stage)) return;
+  const Passing<Vec2> points = stack.curve.points();
+  for (std::size_t i = 0; i < stage.at.size(); ++i) {
+    const StatePlaces& state = stage.states[i];
+    const MemberView& member = stage.frame.members[i];
+    if (state.words.empty() || !member.status.last_index.is_zero() || !shown_losses(stage, member).empty())
+      continue;
+    Rect rest = state.whole;
+    const float height = rest.h - state.words.h;
+    const Rect log = state.side == Seat::Side::Above ? rest.cut_top(height) : rest.cut_bottom(height);
+    for (std::size_t k = 1; k < points.size(); ++k) {
+      if (const auto part = part_within(points[k - 1], points[k], log.inset(-2, 0)))
+        line(stage.ui.list(), mix(points[k - 1], points[k], part->first),
+             mix(points[k - 1], points[k], part->second), ink(colour_of_stack(stage, stack)), 1.5F);
+    }
+  }
+}
+
 Rect box_of_loss(const WaitingStack& stack) { return box_around(stack.curve.at(stack.end), {13, 13}); }
 
 }  // namespace
@@ -350,14 +376,7 @@ void choose_client_message(const Stage& stage, const WaitingStack& stack) {
 void draw_waiting(const Stage& stage, const Hovered& hovered) {
   for (const WaitingStack& stack : stage.stacks) {
     const bool is_lost = stack.end < 1;
-    if (const Passing<Vec2> points = stack.client != nullptr ? stack.curve.points() : Passing<Vec2>();
-        !points.empty()) {
-      // The clients are far away, so their line goes on faintly behind words.
-      for (const Vec2 point : points) stage.ui.list()->PathLineTo(im(point));
-      stroke_path(stage.ui.list(), ink(colour_of_stack(stage, stack), 0.45F), 1.5F);
-      arrow_head(stage.ui.list(), points.back(), normalised(points.back() - points[points.size() - 2]),
-                 11 * stage.scale(), ink(colour_of_stack(stage, stack)));
-    }
+    if (stack.client != nullptr) draw_across_empty_logs(stage, stack);
     draw_stage_line(
         stage, stack.curve.points(0, stack.end),
         {ink(colour_of_stack(stage, stack), is_lost ? 0.6F : 1), 1.5F, is_lost ? 0 : 11 * stage.scale()});
@@ -365,8 +384,10 @@ void draw_waiting(const Stage& stage, const Hovered& hovered) {
     // A label beside its link could be taken for that of another one.
     if (stack.box.empty()) continue;
     if (const Vec2 foot = foot_of(stack); distance_to(foot, stack.box) > 2) {
-      line(stage.ui.list(), foot, stack.box.center(), ink(colour_of_stack(stage, stack)), 1.5F);
-      stage.ui.list()->AddCircleFilled(im(foot), 3, ink(colour_of_stack(stage, stack)));
+      draw_stage_line(stage, std::array{foot, nearest_in(stack.box, foot)},
+                      {ink(colour_of_stack(stage, stack)), 1.5F});
+      if (stage.placer.is_free(box_around(foot, {2, 2})))
+        stage.ui.list()->AddCircleFilled(im(foot), 3, ink(colour_of_stack(stage, stack)));
     }
   }
   for (const WaitingStack& stack : stage.stacks) {
