@@ -461,6 +461,8 @@ TEST_SUITE("by hand") {
       expect_at_playhead("timeline.leader.2", base::text('S', lecturer.ids[0].value()));
       EXPECT(lecturer.region("timeline.leader.2").y > lecturer.region("timeline.leader.1").y);
       EXPECT(lecturer.region("timeline.leader.2").x > lecturer.region("timeline.leader.1").x);
+      lecturer.click("timeline.move.2");
+      expect_at_playhead("timeline.leader.0", base::text('S', lecturer.ids[0].value()));
     }
   }
 

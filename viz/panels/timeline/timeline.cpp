@@ -91,9 +91,9 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const float wheel = it.hovered ? ImGui::GetIO().MouseWheel : 0;
   if (wheel != 0) commands.steer(cmd::Step{wheel > 0 ? Direction::Back : Direction::Forward, true});
 
-  const Rect bracket = draw_leader_lanes(frame, scale, horizon, ui, lanes);
+  const auto [now_x, bracket] = draw_leader_lanes(frame, scale, horizon, ui, lanes);
   draw_branches(branches, ui, lanes);
-  const Rect playhead{scale.x(frame.time_us) - 1.5F, lanes.y - 4, 3, lanes.h + 6};
+  const Rect playhead{now_x - 1.5F, lanes.y - 4, 3, lanes.h + 6};
   fill(list, playhead.inset(-1, 0), ink(theme.panel), 2);
   fill(list, playhead, ink(theme.text), 1.5F);
   ui.region("playhead", playhead);
@@ -104,7 +104,7 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const Rect note{free_x, times_y - 6, std::min(bracket.right(), end_x - 8) - free_x, 12};
   if (const char* words = note.w < 100 ? "no time" : "no time passes";
       branches.empty() && text_width(pen, words) <= note.w) {
-    draw_text(list, pen, note.center() + Vec2{0, 2}, words, Align::Center);
+    draw_text(list, pen, note.center(), words, Align::Center);
     ui.region("timeline.instant", note);
   }
   if (!ui.narrow()) return;

@@ -149,8 +149,8 @@ bool leaders_overlap(const Frame& frame, const TimeHorizon& horizon) {
   return std::any_of(spans.begin(), spans.end(), [](const LaneSpan& span) { return span.is_second; });
 }
 
-Rect draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui,
-                       const Rect& area) {
+DrawnLanes draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui,
+                             const Rect& area) {
   constexpr float kOlderStrip = 5;  // px of an older leader that stay visible in a single lane
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
@@ -205,7 +205,7 @@ Rect draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHor
       list->PathLineTo(im(point));
     stroke_path(list, ink(theme.text), 1);
   }
-  return bracket;
+  return {now, bracket};
 }
 
 }  // namespace raftarium::viz

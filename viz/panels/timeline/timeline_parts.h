@@ -39,10 +39,14 @@ TimeHorizon horizon_of(const Frame& frame, bool hides_future);
 
 // Who led when, in the colours of the terms, with gaps in red. A leader that is elected while an older one still leads
 // gets a second lane if `area` is kTwoLanes high. Otherwise it covers most of the older one.
-// The leaders of an instant with moves by hand stand above a bracket. Returns the last bracket, which may be empty.
+// The leaders of an instant with moves by hand stand above a bracket.
 inline constexpr float kTwoLanes = 32;
-Rect draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui,
-                       const Rect& area);
+struct DrawnLanes {
+  float now_x;
+  Rect bracket;  // the last one; may be empty
+};
+DrawnLanes draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui,
+                             const Rect& area);
 bool leaders_overlap(const Frame& frame, const TimeHorizon& horizon);
 
 // A command in a few words: "write x=1", "partition", "crash S2".
