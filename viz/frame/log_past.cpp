@@ -67,7 +67,8 @@ std::uint64_t end_of_attempt(const lab::Timeline& timeline, const sim::Request& 
     return one.time_us < std::max(request.sent_us, leader->from_us);
   });
   for (; line != story.end() && (request.done_us == 0 || line->time_us <= request.done_us); ++line) {
-    if (line->request == request.id && line->node == leader->node && line->topic == lab::Topic::Retry)
+    if (line->request == request.id && line->topic == lab::Topic::Retry && line->peer == leader->node &&
+        line->event >= leader->from_event)
       return line->event;
   }
   return UINT64_MAX;

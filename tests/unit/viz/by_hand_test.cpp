@@ -535,6 +535,29 @@ TEST_SUITE("by hand") {
     }
   }
 
+  TEST_CASE("the later attempt is marked as the retry, whichever server the client asked first") {
+    for (std::size_t asked = 0; asked < 5; ++asked) {
+      for (const std::size_t next_leader : {2U, 4U}) {
+        CAPTURE(asked);
+        CAPTURE(next_leader);
+        Lecturer lecturer("paper");
+        lecturer.at_server(asked, "propose");
+        while (lecturer.log_of(0).empty()) lecturer.push("deliver_next");
+        lecturer.deliver(0, 1);
+        lecturer.push("drop_all");
+        elect(lecturer, next_leader);
+        REQUIRE(lecturer.leader() == lecturer.ids[next_leader]);
+        lecturer.push("retry");
+        for (int i = 0; i < 8 && lecturer.log_of(next_leader).empty(); ++i) lecturer.push("deliver_next");
+        EXPECT(lecturer.member(next_leader).entries.at(0).is_retry);
+        EXPECT_FALSE(build_frame(lecturer.app().workbench().timeline())
+                         .members.at(lecturer.ids[1].value() - 1)
+                         .entries.at(0)
+                         .is_retry);
+      }
+    }
+  }
+
   TEST_CASE("a restart says which vote the server remembers") {
     Lecturer lecturer("paper");
     lecturer.at_server(1, "timeout");

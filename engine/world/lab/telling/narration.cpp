@@ -461,6 +461,15 @@ void add_which_request(const sim::World& world, const sim::Event& event, StoryLi
   line.why = line.why.empty() ? which : is_result ? text(which, " ", line.why) : text(line.why, " ", which);
 }
 
+// A retry by hand is told by its command, which names no server. It ends no attempt if the client was backing off.
+raft::NodeId abandoned_server(const sim::World& world, const sim::Event& event) {
+  if (event.command == nullptr) return event.node;
+  for (const sim::Event& other : world.events()) {
+    if (other.kind == sim::Event::Kind::RequestTimedOut) return other.node;
+  }
+  return raft::kNone;
+}
+
 // Sets the fields by which a screen finds the things that the line is about.
 void add_subject(const sim::World& world, const sim::Event& event, StoryLine& line) {
   using Kind = sim::Event::Kind;
@@ -474,7 +483,7 @@ void add_subject(const sim::World& world, const sim::Event& event, StoryLine& li
                                                                                   : event.raft.entry.index;
   line.request = line.topic == Topic::Request ? world.requests().size() : event.request;
   if (line.topic == Topic::Retry && event.command != nullptr) line.request = event.command->request;
-  line.peer = event.raft.peer;
+  line.peer = line.topic == Topic::Retry ? abandoned_server(world, event) : event.raft.peer;
   if (line.request != 0 && line.node == raft::kNone)
     line.node = world.requests()[static_cast<std::size_t>(line.request - 1)].at;
   if (line.topic == Topic::PreVote || line.topic == Topic::Election)

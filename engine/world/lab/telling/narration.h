@@ -66,9 +66,9 @@ struct StoryLine {
   // Restart, CatchUp and snapshots: the last one.
   raft::Index index{};
   std::uint64_t request = 0;  // Request, Retry, Reply and StaleRead
-  raft::NodeId peer{};        // CatchUp and SnapshotSent: the follower
-  bool is_by_hand = false;    // its step is a command of the journal
-  bool is_futile = false;     // PreVote and Election: the server reaches too few voters to win
+  raft::NodeId peer{};  // CatchUp and SnapshotSent: the follower. Retry: the server that was asked before
+  bool is_by_hand = false;  // its step is a command of the journal
+  bool is_futile = false;   // PreVote and Election: the server reaches too few voters to win
 };
 
 // An event that the timeline marks.
