@@ -16,8 +16,9 @@ namespace raftarium::viz {
 namespace {
 
 constexpr float kCostOfCoveringWay = 20;
-constexpr float kCostOfCoveringLabel = 140;
-constexpr std::size_t kCrowd = 16;  // more stacks than this cannot all have a label
+constexpr float kCostOfCoveringLabel = 60;
+constexpr float kCostOfCoveringMove = 180;  // while the user delivers by hand, a brief callout is better
+constexpr std::size_t kCrowd = 16;          // more stacks than this cannot all have a label
 // How many places beside its link a label tries. They alternate between the sides, half its height apart.
 constexpr int kNearAside = 4;
 constexpr int kFarAside = 16;
@@ -323,7 +324,8 @@ void lay_out_waiting(Stage& stage) {
     const Rect& box = stack.box;
     const std::array<Vec2, 5> around{
         box.min(), {box.right(), box.y}, box.max(), {box.x, box.bottom()}, box.min()};
-    stage.placer.reserve(around, kCostOfCoveringLabel);
+    stage.placer.reserve(around,
+                         stage.frame.waiting.is_by_hand ? kCostOfCoveringMove : kCostOfCoveringLabel);
   }
 }
 

@@ -462,6 +462,7 @@ TEST_SUITE("by hand") {
       EXPECT(lecturer.region("timeline.leader.2").y > lecturer.region("timeline.leader.1").y);
       EXPECT(lecturer.region("timeline.leader.2").x > lecturer.region("timeline.leader.1").x);
       lecturer.click("timeline.move.2");
+      lecturer.move({0, 0});
       expect_at_playhead("timeline.leader.0", base::text('S', lecturer.ids[0].value()));
     }
   }

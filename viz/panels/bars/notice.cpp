@@ -1,5 +1,7 @@
 // The short notice: at the lower edge of the stage, unless it would cover something there.
 
+#include <imgui_internal.h>
+
 #include <algorithm>
 #include <initializer_list>
 #include <limits>
@@ -95,6 +97,16 @@ Rect place_notice(Ui& ui, const Pen& pen, const std::string& text, const Rect& r
   return place.box;
 }
 
+// Also one that is drawn later in this frame.
+bool meets_popup(const Rect& box) {
+  const ImVector<ImGuiPopupData>& open = ImGui::GetCurrentContext()->OpenPopupStack;
+  return std::any_of(open.begin(), open.end(), [&](const ImGuiPopupData& popup) {
+    const ImGuiWindow* window = popup.Window;
+    return window != nullptr &&
+           overlap(box, {window->Pos.x, window->Pos.y, window->Size.x, window->Size.y});
+  });
+}
+
 }  // namespace
 
 void draw_notice(const Chrome& chrome, Ui& ui, const Rect& stage) {
@@ -103,8 +115,8 @@ void draw_notice(const Chrome& chrome, Ui& ui, const Rect& stage) {
   const Pen pen = ui.medium(type::kSmall, chrome.notice_is_bad ? theme.bad : theme.text);
   const Rect box = place_notice(ui, pen, chrome.notice, stage.inset(16, 10));
   // Drawn in the foreground, because scrolling lists would cover it. A menu must not be covered, though.
-  const bool has_menu = ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);  // it may be drawn later
-  ImDrawList* const list = has_menu ? ui.list() : ImGui::GetForegroundDrawList();
+  ImDrawList* const list =
+      ui.popup_is_open() || meets_popup(box) ? ui.list() : ImGui::GetForegroundDrawList();
   fill(list, box, ink(theme.raised), kCorner);
   outline(list, box, ink(chrome.notice_is_bad ? theme.bad : theme.line), kCorner);
   draw_wrapped(list, pen, box.min() + kNoticePadding, box.w - 2 * kNoticePadding.x, chrome.notice);
