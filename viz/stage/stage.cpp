@@ -23,8 +23,10 @@ Stage lay_out_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   lay_out_corner_labels(stage);
   lay_out_ideas(stage);
   lay_out_offers(stage);
-  // A phone has no room for both the callouts and the messages that wait.
-  stage.placer.place(ui.narrow() ? Priority::Tally : Priority::Corner, [&] { settle_waiting(stage); });
+  // A phone has no room for both the notes and the messages that wait. While the user delivers those by hand, they
+  // also come before the callouts.
+  const Priority on_phone = frame.waiting.is_by_hand ? Priority::Tally : Priority::Note;
+  stage.placer.place(ui.narrow() ? on_phone : Priority::Corner, [&] { settle_waiting(stage); });
   lay_out_cargo(stage);
   lay_out_travelling_request(stage);
   std::vector<std::string_view>& dropped = ui.kept<DroppedLabels>().names;
