@@ -559,6 +559,15 @@ TEST_SUITE("by hand") {
     }
   }
 
+  TEST_CASE("on a phone, a menu hides the notice from before it") {
+    Lecturer lecturer("paper", {390, 664});
+    lecturer.app().workbench().say("All delivered.", false);
+    lecturer.draw(2);
+    REQUIRE(lecturer.has("notice"));
+    lecturer.click("more");
+    EXPECT_FALSE(lecturer.has("notice"));
+  }
+
   TEST_CASE("a restart says which vote the server remembers") {
     Lecturer lecturer("paper");
     lecturer.at_server(1, "timeout");

@@ -1,7 +1,5 @@
 // The short notice: at the lower edge of the stage, unless it would cover something there.
 
-#include <imgui_internal.h>
-
 #include <algorithm>
 #include <initializer_list>
 #include <limits>
@@ -97,26 +95,27 @@ Rect place_notice(Ui& ui, const Pen& pen, const std::string& text, const Rect& r
   return place.box;
 }
 
-// Also one that is drawn later in this frame.
-bool meets_popup(const Rect& box) {
-  const ImVector<ImGuiPopupData>& open = ImGui::GetCurrentContext()->OpenPopupStack;
-  return std::any_of(open.begin(), open.end(), [&](const ImGuiPopupData& popup) {
-    const ImGuiWindow* window = popup.Window;
-    return window != nullptr &&
-           overlap(box, {window->Pos.x, window->Pos.y, window->Size.x, window->Size.y});
-  });
+// Whether a menu was opened after the notice. On a phone, there is no room for both.
+bool is_older_than_menu(const std::string& notice, Ui& ui) {
+  struct WithoutMenu {
+    std::string notice;
+  };
+  std::string& last = ui.kept<WithoutMenu>().notice;
+  if (ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)) return last == notice;
+  last = notice;
+  return false;
 }
 
 }  // namespace
 
 void draw_notice(const Chrome& chrome, Ui& ui, const Rect& stage) {
   if (chrome.notice.empty() || chrome.notice == chrome.report) return;
+  if (ui.narrow() && !chrome.notice_is_bad && is_older_than_menu(chrome.notice, ui)) return;
   const Theme& theme = ui.theme();
   const Pen pen = ui.medium(type::kSmall, chrome.notice_is_bad ? theme.bad : theme.text);
   const Rect box = place_notice(ui, pen, chrome.notice, stage.inset(16, 10));
   // Drawn in the foreground, because scrolling lists would cover it. A menu must not be covered, though.
-  ImDrawList* const list =
-      ui.popup_is_open() || meets_popup(box) ? ui.list() : ImGui::GetForegroundDrawList();
+  ImDrawList* const list = ui.popup_is_open() ? ui.list() : ImGui::GetForegroundDrawList();
   fill(list, box, ink(theme.raised), kCorner);
   outline(list, box, ink(chrome.notice_is_bad ? theme.bad : theme.line), kCorner);
   draw_wrapped(list, pen, box.min() + kNoticePadding, box.w - 2 * kNoticePadding.x, chrome.notice);
