@@ -221,8 +221,10 @@ TEST_CASE(
     REQUIRE(timeline.act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(1)}).ok());
     timeline.seek_time(1'500'000);
   };
+  const std::string added = soon + "," + before;
+  const std::string reordered = crash + "," + crash + "," + kThree;
   for (const std::string& after :
-       {soon + "," + before, crash, std::string(), crash + "," + crash + "," + kThree,
+       {added, crash, std::string(), reordered,
         std::string(
             R"({"when": {"leader_elected": {}}, "after_ms": 7, "name": "Other delay", "say": "So."})")}) {
     CAPTURE(after);

@@ -251,7 +251,8 @@ TEST_CASE("a snapshot that a crash catches before its sync is told as lost only 
                    R"("}, {"at": "1.2s", "do": "restart", "node": "S3"})"));
   };
   const std::string not_synced = "The snapshot through index 2 was not synced yet.";
-  const std::string recovered = "It recovers term 1 and a snapshot through index 2.\n";
+  const std::string recovered =
+      "It recovers term 1 and a snapshot through index 2. It remembers its vote for S1.\n";
   expect_in_order(
       story_with("5ms", "lost"),
       {not_synced, "a log through index 1. The snapshot through index 2 that it had received is lost."});
