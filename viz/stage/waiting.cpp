@@ -199,7 +199,8 @@ void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack, L
   for (std::size_t i = 0; i + 1 < forms.size(); ++i) {
     if ((i == 0 || forms.at(i) != forms.at(i - 1)) && takes(forms.at(i), 0, usual)) return;
   }
-  if (!is_crowded && takes(shortest, usual + 1, kFarAside)) return;
+  // Far from its link, a label is harder to read than a dot, but the user has to choose among these messages.
+  if (stage.frame.waiting.is_by_hand && !is_crowded && takes(shortest, usual + 1, kFarAside)) return;
   takes({}, 0, usual);
 }
 

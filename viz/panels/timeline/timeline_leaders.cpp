@@ -42,8 +42,8 @@ const std::vector<std::int64_t>& instants_with_moves(const Frame& frame, Ui& ui)
   return found.times_us;
 }
 
-// Moves by hand take no time, so whole terms may pass in one instant. Each change of leader there gets some room, to the
-// left of the instant.
+// Moves by hand take no time, so whole terms may pass in one instant. Each change of leader there gets some room, to
+// the left of the instant.
 class LaneScale {
  public:
   LaneScale(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui)
