@@ -275,13 +275,14 @@ void lay_out_offers(Stage& stage) {
                                       return offer.command && !stage.selection.allows(offer.command->kind);
                                     }),
                      stage.offers.end());
-  // An exercise that is only to be watched offers nothing.
-  if (stage.selection.guide.allowed_acts == std::uint64_t{0}) {
+  // An exercise that is only to be watched offers nothing, and others may allow nothing at a client's message.
+  const bool is_watched = stage.selection.guide.allowed_acts == std::uint64_t{0};
+  if (!is_watched && !stage.selection.guide.moves && !stage.kept.client_message)
+    stage.offers.push_back({"offer.more", "More …", std::nullopt});
+  if (is_watched || stage.offers.empty()) {
     bar.subject = {};
     return;
   }
-  if (!stage.selection.guide.moves && !stage.kept.client_message)
-    stage.offers.push_back({"offer.more", "More …", std::nullopt});
   const OfferBar::View now{stage.area, stage.rows, view.zoom, view.pan};
   const bool follows = !is_opening && (bar.view != now || (bar.follows && !(*bar.follows == *at)));
   if ((is_opening || follows) && !place_after_log(stage)) place_bar(stage, *at);

@@ -96,6 +96,8 @@ TEST_SUITE("anything") {
          "open shared | press card.back | press card.choice.0 | reload",
          "load ?scenario=leader_checks_quorum&controls=all | press settings.fewer | press settings.fewer | reload",
          "load ?answer=invent-commit&moves= | press card.show | share | reload",
+         "prefer screen-reader | load ?gallery | press group.Exercises: find the bug | click 639,199 | "
+         "press card.next | drag panel.timeline = card.verdict | press request_to.1",
          "prefer screen-reader | load ?answer=invent-copies&position=2 | press network | press menu.put | undo-redo"}) {
       BrowserTab tab({});
       for (const Gesture& gesture : gestures_in(line)) REQUIRE_MESSAGE(perform(gesture, tab) == "", line);
