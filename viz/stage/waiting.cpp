@@ -232,10 +232,12 @@ void place_stacks(Stage& stage, LabelPlacer& placer) {
     }
     return std::count_if(stage.stacks.begin(), stage.stacks.end(), lacks_label);
   };
+  // Under load, that would take a quarter of the frame, and the labels change with every step anyway.
+  const bool is_loaded = stage.stacks.size() > kCrowd || stage.frame.waiting.messages > 3 * kCrowd;
   LabelPlacer room = placer;
   auto fewest_dots = place_all(room, Length::Whole);
   for (const Length length : {Length::Bare, Length::Shortest}) {
-    if (fewest_dots == 0 || stage.stacks.size() > kCrowd) break;
+    if (fewest_dots == 0 || is_loaded) break;
     const Passing<WaitingStack> best = stage.stacks;
     for (WaitingStack& stack : stage.stacks) stack.label.clear();
     room = placer;
