@@ -14,7 +14,7 @@ Card state_card(const sim::World& world, raft::NodeId player);
 // With the answers that are chosen so far.
 Card decision_card(const classroom::DecisionPoint& point, const sim::Choice& choice,
                    const sim::Names& names);
-// Marks the answers of a turn_card(), and explains them.
+// Marks the answers of a decision_card(), and explains them.
 void add_verdict(const classroom::DecisionPoint& point, const sim::Choice& choice,
                  const sim::WorldConfig& cluster, Card& card);
 // `choice` after a click on Card::choices[index].
