@@ -2,6 +2,7 @@
 import json
 import re
 import shutil
+import struct
 import subprocess
 import time
 
@@ -74,6 +75,24 @@ class Machines:
 
     def write(self, member, value):
         assert eventually(lambda: self.ask(member, "PUT", "/kv/x", value)[0] == 200), self.errors(member)
+
+    def recorded_length(self, member, witness):
+        """The length of a member's log, in batches, as `witness` has it on its disk. roster.h has the file's format."""
+        file = (self.folder(witness) / f"S{witness}/member.machine").read_bytes()
+        lengths = []
+        for copy in (file[:4096], file[4096:]):
+            count, = struct.unpack_from("<Q", copy, 76)  # of the machines in its roster
+            roster = dict(struct.iter_unpack("<Q32xQ", copy[84:84 + 48 * count]))
+            lengths.append(roster.get(member, 0))
+        return max(lengths)
+
+    def lengthen_log(self, member, witness, value):
+        """Writes until `witness` has recorded that the member's log is longer than any backup in these tests."""
+        def is_recorded():
+            self.write(member, value)
+            return self.recorded_length(member, witness) >= 60
+
+        assert eventually(is_recorded, interval=0.01)
 
     def change(self, at, method, member):
         def is_done():
@@ -194,9 +213,7 @@ def test_a_restored_backup_stops_until_it_is_forced(machines, tmp_path):
     machines.kill(3)
     shutil.copytree(machines.folder(3), tmp_path / "backup")
     machines.start(3)
-    for _ in range(3):
-        machines.write(3, "later")
-    time.sleep(1.5)  # a member reports the length of its log once a second
+    machines.lengthen_log(3, witness=1, value="later")
     machines.lose(3)
     shutil.copytree(tmp_path / "backup", machines.folder(3))
     assert "restored backup" in machines.refusal(3)
@@ -314,9 +331,7 @@ def test_the_advice_keeps_the_data_when_an_outdated_member_stops_a_healthy_one(m
     for member in (1, 2):
         shutil.copytree(machines.folder(member), tmp_path / f"monday{member}")
     machines.start(1, 2)
-    for _ in range(60):
-        machines.write(1, "abandoned")
-    time.sleep(1.5)  # a member reports the length of its log once a second
+    machines.lengthen_log(1, witness=2, value="abandoned")
     machines.kill(1, 2)
     for member in (1, 2):
         machines.folder(member).rename(tmp_path / f"abandoned{member}")
