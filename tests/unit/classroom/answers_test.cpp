@@ -85,13 +85,20 @@ TEST_SUITE("answers") {
       for (const std::string& former : answer->former_ids) {
         EXPECT(ids.insert(former).second);
         EXPECT(find_answer(former).answer == answer);
+        EXPECT(may_be_answer_id(former));
       }
+      EXPECT(may_be_answer_id(answer->id));
       EXPECT(answer->related.empty() == (find_answer(answer->id).chapter == &invent_raft()));
       for (const std::string& id : answer->related) {
         const lab::Answer* other = find_answer(id).answer;
         EXPECT_MESSAGE((other != nullptr && other != answer), id);
       }
     }
+  }
+
+  TEST_CASE("the name of an ordinary file is ruled out as an answer's id") {
+    for (const char* name : {"hour", "my run", "leader crash (2)"})
+      EXPECT_MESSAGE(!may_be_answer_id(name), name);
   }
 
   TEST_CASE("a run has a few short steps, and its control keeps the dialect") {

@@ -350,7 +350,8 @@ Opener::Job Opener::open_document(const classroom::Content& content) {
   auto session = document_to_open(content);
   if (!session) co_return session.error();
   // A file has no query to name the answer from which its run came, but that run is named after the answer.
-  const lab::Answer* origin = content.link.empty() ? classroom::find_answer(session->name).answer : nullptr;
+  const bool may_have_origin = content.link.empty() && classroom::may_be_answer_id(session->name);
+  const lab::Answer* origin = may_have_origin ? classroom::find_answer(session->name).answer : nullptr;
   Job continued = continue_session(std::move(*session), {}, !content.link.empty());
   const base::Status opened = co_await continued;
   if (!opened) co_return opened;

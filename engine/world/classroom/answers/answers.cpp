@@ -78,6 +78,13 @@ AnswerPlace find_answer(std::string_view id) {
       [&](const lab::Answer& answer) { return answer.id == id || lists_name(answer.former_ids, id); });
 }
 
+bool may_be_answer_id(std::string_view id) {
+  const auto& files = embedded::chapters::files();
+  const std::string quoted = base::text('"', id, '"');
+  return std::any_of(files.begin(), files.end(),
+                     [&](const embedded::File& file) { return file.text().contains(quoted); });
+}
+
 base::Error unknown_answer(const std::string& id) {
   constexpr std::size_t kMaxQuoted = 60;
   if (!has_chapters()) return {kChaptersMissing};

@@ -27,6 +27,8 @@ struct AnswerPlace {
 };
 // Also finds a round, and an answer by a former id.
 AnswerPlace find_answer(std::string_view id);
+// False only if find_answer() would find nothing. It parses no chapter, which saves several frames.
+bool may_be_answer_id(std::string_view id);
 // Why find_answer() has found nothing.
 base::Error unknown_answer(const std::string& id);
 // The answer for "Why?" on a story line. `citation`: its StoryLine::rule.
