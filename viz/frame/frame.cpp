@@ -220,6 +220,8 @@ void add_messages(const sim::World& world, Frame& frame) {
                   !world.network().connected(flight.message.from, flight.message.to);
     view.can_be_saved = view.doomed && flight.fate == sim::LossReason::None;
     view.link_cut = flight.fate == sim::LossReason::LinkCut;
+    view.is_held = world.is_held(flight);
+    view.is_delayed = flight.own_us > flight.planned_us;
     view.part = flight.part;
     view.parts = flight.parts;
     frame.messages.push_back(std::move(view));

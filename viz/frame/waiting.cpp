@@ -78,11 +78,7 @@ void add_waiting(const lab::Timeline& timeline, bool is_shown, Frame& frame) {
     waiting.is_by_hand = waiting.is_by_hand || (mark.event != 0 && mark.event <= frame.event);
   }
   add_clients(world, frame);
-  auto next_flight = world.flights().begin();  // the frame has them in the same order
   for (MessageView& view : frame.messages) {
-    const sim::Flight& flight = (next_flight++)->second;
-    view.is_held = world.is_held(flight);
-    view.is_delayed = flight.own_us > flight.planned_us;
     // The user may have asked for these heartbeats.
     view.waits = !is_routine(view) || (!view.doomed && brings_news(frame, view.message)) ||
                  (waiting.is_by_hand && view.sent_us == frame.time_us);
