@@ -1,7 +1,10 @@
 #include "viz/frame/summary.h"
 
 #include <algorithm>
+#include <string>
+#include <vector>
 
+#include "base/text.h"
 #include "sim/attempts.h"
 #include "viz/frame/find.h"
 #include "viz/frame/quorum.h"
@@ -29,13 +32,16 @@ Words state_of_cluster(const Frame& frame) {
   return words;
 }
 
+bool is_copy_of(const RequestView& write, const EntryView& entry) {
+  return sim::are_attempts_of_one_request(entry.client, write.client);
+}
+
 // Empty unless the frame has every log from its start to its end.
 Words copies_of(const Frame& frame, const RequestView& write) {
+  const auto is_its = [&](const EntryView& entry) { return is_copy_of(write, entry); };
   std::size_t copies = 0;
+  std::vector<std::string> overwritten;
   for (const MemberView& member : frame.members) {
-    const auto is_its = [&](const EntryView& entry) {
-      return entry.client == write.client || sim::are_attempts_of_one_request(entry.client, write.client);
-    };
     bool has_copy = false;
     for (const EntryView& entry : member.entries) {
       if (is_its(entry) && entry.is_committed()) return ", but it is committed";
@@ -43,9 +49,30 @@ Words copies_of(const Frame& frame, const RequestView& write) {
     }
     if (frame.first_index + member.entries.size() <= member.status.last_index) return {};
     copies += has_copy ? 1 : 0;
+    const LogPast& past = member.past;
+    if (!has_copy && past.loss == lab::LogChange::Kind::Overwritten &&
+        std::any_of(past.ghosts.begin(), past.ghosts.end(), is_its))
+      overwritten.push_back(kept(server_name(frame, member.id)));
   }
-  if (copies == 0) return ", and no log has it";
-  return ". It is in " + digits(copies) + (copies == 1 ? " log" : " logs") + ", and not committed";
+  Words words = copies == 0 ? ", and no log has it"
+                            : ". It is in " + digits(copies) + (copies == 1 ? " log" : " logs") +
+                                  ", and not committed";
+  if (!overwritten.empty()) words += ". It was overwritten on " + Words(base::listed(overwritten));
+  return words;
+}
+
+// Empty unless a retry is committed beside an earlier attempt.
+Words repeats_of(const Frame& frame, const RequestView& write) {
+  std::ptrdiff_t most = 0;
+  for (const MemberView& member : frame.members) {
+    most = std::max(
+        most, std::count_if(member.entries.begin(), member.entries.end(), [&](const EntryView& entry) {
+          return is_copy_of(write, entry) && entry.is_committed();
+        }));
+  }
+  if (most < 2) return {};
+  return Words("It is committed more than once, ") +
+         (write.session ? "but applied only once. " : "and without a session each copy is applied. ");
 }
 
 Words fate_of(const Frame& frame, const RequestView& request) {
@@ -59,14 +86,35 @@ Words fate_of(const Frame& frame, const RequestView& request) {
   return what + (request.has_failed ? " was rejected by the store. " : " is acknowledged. ");
 }
 
+// The first few, because a large cluster may be full of them.
+Words candidates_of(const Frame& frame) {
+  constexpr int kMaxCandidates = 3;
+  Words words;
+  int count = 0;
+  for (const MemberView& member : frame.members) {
+    const raft::Status& status = member.status;
+    if (member.process != Process::Running || status.soft_state.role != raft::Role::Candidate ||
+        ++count > kMaxCandidates)
+      continue;
+    const std::size_t votes = status.votes_granted.size();
+    words += server_name(frame, member.id) + " is a candidate in term " +
+             digits(status.hard_state.term.value()) + ", with " + digits(votes) +
+             (votes == 1 ? " vote. " : " votes. ");
+  }
+  return words;
+}
+
 }  // namespace
 
 Words outcome_of(const Frame& frame) {
   constexpr std::size_t kMaxRequests = 3;
-  Words words = state_of_cluster(frame);
+  Words words = state_of_cluster(frame) + candidates_of(frame);
   const std::size_t count = frame.requests.size();
-  for (std::size_t i = count - std::min(count, kMaxRequests); i < count; ++i)
-    words += fate_of(frame, frame.requests[i]);
+  for (std::size_t i = count - std::min(count, kMaxRequests); i < count; ++i) {
+    const RequestView& request = frame.requests[i];
+    words += fate_of(frame, request);
+    if (request.written) words += repeats_of(frame, request);
+  }
   if (!frame.broken.empty())
     words += Words("This run has violated ") + frame.broken.front().property + ". ";
   words.pop_back();

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <limits>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 #include "viz/frame/find.h"
@@ -41,7 +42,26 @@ class StackIndex {
   std::array<std::optional<std::uint16_t>, kIds * kIds> places_{};
 };
 
+// The move that the user is about to make with "Deliver the next", or null.
+const sim::Command* previewed_move(const Stage& stage) {
+  const std::optional<sim::Command>& next = stage.frame.waiting.next;
+  return stage.selection.stage.previews_next && next ? &*next : nullptr;
+}
+
+bool is_previewed(const Stage& stage, const WaitingStack& stack) {
+  const sim::Command* move = previewed_move(stage);
+  if (move == nullptr) return false;
+  if (stack.message != nullptr) return move->message == stack.message->id;
+  return (stack.client->is_reply ? move->reply : move->request) == stack.client->request;
+}
+
 void stack_server_messages(Stage& stage) {
+  const sim::Command* move = previewed_move(stage);
+  // Of the messages on one link, the one with the highest rank is shown. A heartbeat does not hide an entry.
+  const auto rank = [&](const MessageView& view) {
+    return std::tuple(move != nullptr && move->message == view.id, view.id == stage.selection.message,
+                      !is_routine(view));
+  };
   StackIndex index;
   for (const MessageView& view : stage.frame.messages) {
     const Route* route = view.waits ? route_of(stage, view.message.from, view.message.to) : nullptr;
@@ -54,11 +74,7 @@ void stack_server_messages(Stage& stage) {
     }
     WaitingStack* stack = &stage.stacks[*place];
     ++stack->count;
-    // A heartbeat does not hide an entry.
-    const bool is_in_front =
-        view.id == stage.selection.message ||
-        (stack->message->id != stage.selection.message && is_routine(*stack->message) && !is_routine(view));
-    if (!is_in_front) continue;
+    if (rank(view) <= rank(*stack->message)) continue;
     stack->message = &view;
     stack->end = end_of_way(view, *route);
   }
@@ -397,6 +413,13 @@ void draw_waiting(const Stage& stage, const Hovered& hovered) {
   }
   for (const WaitingStack& stack : stage.stacks) {
     const MessageView* view = stack.message;
+    const Rect box = stack.box.empty() ? box_around(stack.at, {12, 12}) : stack.box;
+    if (is_previewed(stage, stack)) {
+      const Rect ring = box.inset(-4, -4);
+      outline(stage.ui.list(), ring, ink(stage.ui.theme().accent),
+              is_reply(stack) ? ring.h / 2 : kCellCorner + 4, 2.5F);
+      stage.ui.region("next_message", ring);
+    }
     if (!stack.box.empty())
       draw_stack(
           stage, stack,
@@ -405,9 +428,9 @@ void draw_waiting(const Stage& stage, const Hovered& hovered) {
     const Words name =
         view != nullptr ? digits(view->message.from.value()) + "." + digits(view->message.to.value())
                         : (is_reply(stack) ? "reply." : "request.") + digits(stack.client->server.value());
-    stage.ui.reachable("waiting." + name, stack.box.empty() ? box_around(stack.at, {12, 12}) : stack.box,
-                       reach_of(stage, kMessageRadius));
+    stage.ui.reachable("waiting." + name, box, reach_of(stage, kMessageRadius));
   }
+  stage.selection.stage.previews_next = false;
 }
 
 }  // namespace raftarium::viz

@@ -82,12 +82,16 @@ class Lecturer : public FreePlayer {
     return base::text("waiting.", ids.at(from).value(), '.', ids.at(to).value());
   }
   // "{1}" stands for the name of ids[1].
-  void expect_said(std::string words) const {
+  std::string with_names(std::string words) const {
     for (std::size_t i = 0; i < ids.size(); ++i) {
       for (std::size_t at = 0; (at = words.find(base::text('{', i, '}'))) != std::string::npos;)
         words.replace(at, 3, base::text('S', ids[i].value()));
     }
-    EXPECT_MESSAGE(said_.find(words) != std::string::npos, "no caption says \"", words, "\":\n", said_);
+    return words;
+  }
+  void expect_said(const std::string& words) const {
+    EXPECT_MESSAGE(said_.find(with_names(words)) != std::string::npos, "no caption says \"", words, "\":\n",
+                   said_);
   }
 
   // Somebody else watches the shared link to its end, and has seen every move on the way.
@@ -113,7 +117,7 @@ class Lecturer : public FreePlayer {
       EXPECT(viewer.frame().digest == digest);
       EXPECT(seen.size() == actions);
       const std::string& end = viewer.app().workbench().chrome().card->text.at(0).phrases.at(0).text;
-      EXPECT_MESSAGE(end.find(outcome) != std::string::npos, end);
+      EXPECT_MESSAGE(end.find(with_names(outcome)) != std::string::npos, end);
     }
     take_over();
   }
@@ -218,7 +222,8 @@ TEST_SUITE("by hand") {
       EXPECT(lecturer.log_of(1).size() == 3);
       lecturer.expect_said("{1} refuses");
       lecturer.expect_said("{1}'s log is overwritten");
-      lecturer.finish(10, "write x=1 has no reply. It is in 1 log, and not committed.");
+      lecturer.finish(
+          10, "write x=1 has no reply. It is in 1 log, and not committed. It was overwritten on {1}.");
     }
   }
 
@@ -236,7 +241,8 @@ TEST_SUITE("by hand") {
         EXPECT(lecturer.member(who).status.votes_granted.size() == 2);
       }
       lecturer.expect_said("It has voted for itself.");
-      lecturer.finish(10);
+      lecturer.finish(10, base::text("{2} is a candidate in term ",
+                                     lecturer.member(2).status.hard_state.term.value(), ", with 2 votes."));
     }
   }
 
@@ -276,7 +282,8 @@ TEST_SUITE("by hand") {
       EXPECT(lecturer.member(0).store.at(0).version == 1);
       lecturer.expect_said("{0}'s reply to write x=1 is lost. The write has taken effect");
       lecturer.expect_said("{0} skips entry");
-      lecturer.finish(10);
+      lecturer.finish(10,
+                      "write x=1 is acknowledged. It is committed more than once, but applied only once.");
     }
   }
 
@@ -410,6 +417,39 @@ TEST_SUITE("by hand") {
       EXPECT(lecturer.sentence_in(lecturer.stack(0, 2)).starts_with(label));
       EXPECT(lecturer.sentence_in("match." + follower) == "1 ");
       EXPECT(lecturer.sentence_in("next." + follower) == "4 ");
+    }
+  }
+
+  TEST_CASE("the pointer or the focus on Deliver the next marks the message that it will deliver") {
+    for (const char* dialect : kBothDialects) {
+      CAPTURE(dialect);
+      Lecturer lecturer(dialect);
+      lecturer.at_server(0, "heartbeat");
+      lecturer.at_server(0, "propose");
+      EXPECT_FALSE(lecturer.has("next_message"));
+      const auto expect_mark_at = [&](const std::string& stack) {
+        lecturer.draw(2);
+        REQUIRE(lecturer.has("next_message"));
+        EXPECT(lecturer.region("next_message").center() == lecturer.region(stack).center());
+      };
+      lecturer.move(lecturer.region("deliver_next").center());
+      expect_mark_at(base::text("waiting.request.", lecturer.ids[0].value()));
+      lecturer.push("deliver_next");
+      // The heartbeats are older than the entry, which stands in front of them otherwise.
+      for (int follower = 0; follower < 4; ++follower) {
+        const sim::Flight& next = lecturer.world().flights().at(lecturer.frame().waiting.next->message);
+        const std::string stack =
+            base::text("waiting.", next.message.from.value(), '.', next.message.to.value());
+        expect_mark_at(stack);
+        EXPECT_FALSE(lecturer.sentence_in(stack).starts_with("x=1"));
+        lecturer.push("deliver_next");
+      }
+      lecturer.move({0, 0});
+      lecturer.draw(2);
+      EXPECT_FALSE(lecturer.has("next_message"));
+      lecturer.app().ui().focus_on("deliver_next");
+      lecturer.draw(2);
+      EXPECT(lecturer.has("next_message"));
     }
   }
 

@@ -101,7 +101,10 @@ void draw_move_buttons(const DockRoom& room, Rect row) {
       selection.stage.offers_for = {};
       perform(control, frame, selection, commands);
     }
-    if (is_first) ui.call(control.words());
+    if (is_first) {
+      selection.stage.previews_next = ImGui::IsItemHovered() || ui.has_focus(control.name);
+      ui.call(control.words());
+    }
     row.cut_left(kSuggestionGap);
   }
 }
