@@ -31,6 +31,7 @@ struct StatePlaces {
   Seat::Side side = Seat::Side::Below;
   Rect whole;
   Rect words;   // role and term
+  Rect log;     // in the ring: the rest of `whole`
   Rect values;  // in the rows
   Rect cell;    // in the ring: of the entry `first`
   raft::Index first;

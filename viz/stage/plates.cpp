@@ -369,6 +369,7 @@ void arrange_plates(Stage& stage) {
     const float height = plate.heading + plate.cell.y + plate.disk + plate.notes;
     const Rect log = state.side == Side::Above ? rest.cut_top(height) : rest.cut_bottom(height);
     state.words = rest;
+    state.log = log;
     if (stage.half == Stage::Half::Ring) {
       state.notes = log;
       stage.placer.reserve(state.words);

@@ -313,11 +313,8 @@ void draw_across_empty_logs(const Stage& stage, const WaitingStack& stack) {
     const MemberView& member = stage.frame.members[i];
     if (state.words.empty() || !member.status.last_index.is_zero() || !shown_losses(stage, member).empty())
       continue;
-    Rect rest = state.whole;
-    const float height = rest.h - state.words.h;
-    const Rect log = state.side == Seat::Side::Above ? rest.cut_top(height) : rest.cut_bottom(height);
     for (std::size_t k = 1; k < points.size(); ++k) {
-      if (const auto part = part_within(points[k - 1], points[k], log.inset(-2, 0)))
+      if (const auto part = part_within(points[k - 1], points[k], state.log.inset(-2, 0)))
         line(stage.ui.list(), mix(points[k - 1], points[k], part->first),
              mix(points[k - 1], points[k], part->second), ink(colour_of_stack(stage, stack)), 1.5F);
     }

@@ -25,18 +25,21 @@ Steering seek_to(const Frame& frame, const TimeScale& scale, const TimeHorizon& 
 
 }  // namespace
 
-std::int64_t rounded_end(const Frame& frame, Ui& ui) {
-  struct LastAction {
-    std::shared_ptr<const std::vector<lab::ActionMark>> among;
-    std::int64_t time_us = 0;
-  };
-  LastAction& last = ui.kept<LastAction>();
-  if (last.among != frame.actions) {
-    last = {frame.actions, 0};
-    for (std::size_t i = 0; frame.actions != nullptr && i < frame.actions->size(); ++i)
-      last.time_us = std::max(last.time_us, (*frame.actions)[i].time_us.value_or(0));
+const ActionTimes& action_times(const Frame& frame, Ui& ui) {
+  ActionTimes& times = ui.kept<ActionTimes>();
+  if (times.among == frame.actions) return times;
+  times = {frame.actions};
+  for (std::size_t i = 0; frame.actions != nullptr && i < frame.actions->size(); ++i) {
+    const lab::ActionMark& mark = (*frame.actions)[i];
+    times.last_us = std::max(times.last_us, mark.time_us.value_or(0));
+    if (mark.time_us && sim::is_move(mark.action.command)) times.moves_us.push_back(*mark.time_us);
   }
-  std::int64_t end = std::max({frame.time_us, last.time_us, std::int64_t{400'000}});
+  std::sort(times.moves_us.begin(), times.moves_us.end());
+  return times;
+}
+
+std::int64_t rounded_end(const Frame& frame, Ui& ui) {
+  std::int64_t end = std::max({frame.time_us, action_times(frame, ui).last_us, std::int64_t{400'000}});
   for (const lab::BranchView& branch : frame.branches) end = std::max(end, branch.end_us);
   for (std::int64_t step = 500'000;; step *= 2) {
     if (end <= step) return step;

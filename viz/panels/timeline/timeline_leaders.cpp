@@ -4,7 +4,6 @@
 #include <array>
 #include <cmath>
 #include <iterator>
-#include <memory>
 #include <span>
 #include <utility>
 #include <vector>
@@ -25,29 +24,12 @@ struct LaneSpan {
   bool is_second;  // began while the first lane was taken
 };
 
-// The times at which there are moves, in order. A run may have thousands of actions, so they are read only once.
-const std::vector<std::int64_t>& instants_with_moves(const Frame& frame, Ui& ui) {
-  struct Instants {
-    std::shared_ptr<const std::vector<lab::ActionMark>> among;
-    std::vector<std::int64_t> times_us;
-  };
-  Instants& found = ui.kept<Instants>();
-  if (found.among == frame.actions) return found.times_us;
-  found = {frame.actions, {}};
-  for (std::size_t i = 0; frame.actions != nullptr && i < frame.actions->size(); ++i) {
-    const lab::ActionMark& mark = (*frame.actions)[i];
-    if (mark.time_us && sim::is_move(mark.action.command)) found.times_us.push_back(*mark.time_us);
-  }
-  std::sort(found.times_us.begin(), found.times_us.end());
-  return found.times_us;
-}
-
 // Moves by hand take no time, so whole terms may pass in one instant. Each change of leader there gets some room, to
 // the left of the instant.
 class LaneScale {
  public:
   LaneScale(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui)
-      : scale_(scale), instants_(instants_with_moves(frame, ui)) {
+      : scale_(scale), instants_(action_times(frame, ui).moves_us) {
     if (instants_.empty()) return;
     for (const lab::LeaderTerm& leader : frame.leaders) {
       if (leader.from_event <= horizon.event) edges_.emplace_back(leader.from_us, leader.from_event);

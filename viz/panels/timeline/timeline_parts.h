@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <memory>
 #include <optional>
+#include <vector>
 
 #include "viz/panels/panels.h"
 
@@ -23,6 +25,14 @@ struct TimeScale {
     return static_cast<std::int64_t>(share * static_cast<double>(end_us));
   }
 };
+
+struct ActionTimes {
+  std::shared_ptr<const std::vector<lab::ActionMark>> among;
+  std::int64_t last_us = 0;
+  std::vector<std::int64_t> moves_us{};  // in order
+};
+// A run may have thousands of actions, so they are read only when they have changed.
+const ActionTimes& action_times(const Frame& frame, Ui& ui);
 
 // A rounded length that includes all branches and actions, so that the scale rarely changes while time runs.
 std::int64_t rounded_end(const Frame& frame, Ui& ui);
