@@ -142,7 +142,8 @@ const char* fate_in_words(const MessageView& view) {
 const char* brief_label_of(const raft::Message& message) {
   using Type = raft::MessageType;
   if (raft::is_response(message.type)) return message.reject ? "no" : "ok";
-  if (message.type == Type::MsgVote || message.type == Type::MsgPreVote) return "vote?";
+  if (message.type == Type::MsgVote) return "vote?";
+  if (message.type == Type::MsgPreVote) return "pre?";
   return message.entries.empty() ? "" : "append";
 }
 

@@ -84,6 +84,7 @@ struct StackPlace {
   Vec2 from;
   Vec2 to;
   Vec2 at;
+  bool is_named = false;  // as in WaitingStack
 };
 
 // Kept from frame to frame: the layout, with the values from which it was computed.
@@ -167,6 +168,7 @@ struct WaitingStack {
   Rect box{};     // empty if there is no room even for that
   Vec2 at{};
   bool has_cross = false;
+  bool is_named = false;  // its label is so far from its link that it names a server
 };
 
 // The callouts of one server, as a block beside it.

@@ -57,10 +57,11 @@ bool is_previewed(const Stage& stage, const WaitingStack& stack) {
 
 void stack_server_messages(Stage& stage) {
   const sim::Command* move = previewed_move(stage);
-  // Of the messages on one link, the one with the highest rank is shown. A heartbeat does not hide an entry.
+  // Of the messages on one link, the one with the highest rank is shown. A heartbeat does not hide an entry,
+  // and a message that will be lost hides none that will arrive.
   const auto rank = [&](const MessageView& view) {
     return std::tuple(move != nullptr && move->message == view.id, view.id == stage.selection.message,
-                      !is_routine(view));
+                      !view.doomed, !is_routine(view), !view.is_held && !view.is_delayed);
   };
   StackIndex index;
   for (const MessageView& view : stage.frame.messages) {
@@ -151,74 +152,154 @@ float home_of(const WaitingStack& stack) {
 // 0, -1, 1, -2, 2 …
 int alternating(int step) { return step % 2 == 0 ? step / 2 : -(step + 1) / 2; }
 
-// The free place on its link that is nearest to its home, moved `aside` px from the line. Empty if there is none.
-Rect find_place(const LabelPlacer& placer, const WaitingStack& stack, Vec2 size, float aside, int steps) {
-  const Vec2 way = normalised(stack.curve.at(1) - stack.curve.at(0));
-  for (int step = 0; step <= steps; ++step) {
-    const float at = home_of(stack) + static_cast<float>(alternating(step)) / static_cast<float>(steps);
-    if (at < 0 || at > 1) continue;
-    const Rect box = placer.inside(box_around(stack.curve.at(at) + Vec2{-way.y, way.x} * aside, size));
-    if (placer.is_free(box) && distance_to(stack.curve.at(stack.end), box) >= 6) return box;
-  }
-  return {};
+float distance_to_way(Vec2 point, const WaitingStack& stack) {
+  const Passing<Vec2> points = stack.curve.points(0, stack.end);
+  float nearest = std::numeric_limits<float>::max();
+  for (std::size_t i = 1; i < points.size(); ++i)
+    nearest = std::min(nearest, distance_to_segment(point, points[i - 1], points[i]));
+  return nearest;
+}
+
+bool is_on_same_link(const WaitingStack& a, const WaitingStack& b) {
+  if (a.client != nullptr || b.client != nullptr)
+    return a.client != nullptr && b.client != nullptr && a.client->server == b.client->server;
+  const raft::Message& one = a.message->message;
+  const raft::Message& other = b.message->message;
+  return std::minmax(one.from, one.to) == std::minmax(other.from, other.to);
+}
+
+// Whether a label there would be taken for that of another link, whose line runs through it.
+bool misleads(const Stage& stage, const WaitingStack& stack, const Rect& box) {
+  if (!stage.frame.waiting.is_by_hand || stage.stacks.size() > kCrowd) return false;
+  const float nearer = std::min(box.h / 2, distance_to_way(box.center(), stack) - 2);
+  return nearer > 0 &&
+         std::any_of(stage.stacks.begin(), stage.stacks.end(), [&](const WaitingStack& other) {
+           return !is_on_same_link(stack, other) && distance_to_way(box.center(), other) < nearer;
+         });
+}
+
+// For a label that is far from its link: "x=1 → S4", "S4: ok".
+Words with_follower(const Stage& stage, const WaitingStack& stack, const Words& label) {
+  if (stack.message == nullptr) return label;
+  const raft::Message& message = stack.message->message;
+  return is_reply(stack) ? server_name(stage.frame, message.from) + ": " + label
+                         : label + " → " + server_name(stage.frame, message.to);
 }
 
 enum class Length : std::uint8_t { Whole, Bare, Shortest };
 
-// A label moves along its link if its place is taken, then beside it, and then gets shorter.
-void place_stack(const Stage& stage, LabelPlacer& placer, WaitingStack& stack, Length length) {
-  stack.box = {};
-  stack.label.clear();
-  const Words brief = stack.client != nullptr ? (is_reply(stack) ? "reply" : "request")
-                                              : brief_label_of(stack.message->message);
-  const float count = width_of_count(stage, stack);
-  const StackPlace* last = nullptr;
-  for (const StackPlace& place : stage.kept.stack_places) {
-    if (place.from == stack.curve.at(0) && place.to == stack.curve.at(1)) last = &place;
+// Finds a place for one stack. Its label moves along its link if its place is taken, then beside it, and then gets
+// shorter.
+class StackPlacer {
+ public:
+  StackPlacer(const Stage& stage, LabelPlacer& placer, WaitingStack& stack)
+      : stage_(stage),
+        placer_(placer),
+        stack_(stack),
+        whole_(whole_label_of(stage, stack)),
+        bare_(whole_.substr(0, whole_.starts_with("snapshot")
+                                   ? whole_.find(':')
+                                   : std::min(whole_.find(" ("), whole_.find(", ")))),
+        shortest_(shortest_label()),
+        named_(with_follower(stage, stack, shortest_)) {
+    stack.box = {};
+    stack.label.clear();
   }
-  const Words whole = whole_label_of(stage, stack);
-  const Words bare = whole.substr(
-      0, whole.starts_with("snapshot") ? whole.find(':') : std::min(whole.find(" ("), whole.find(", ")));
-  const Words& shortest = !brief.empty() && brief.size() < bare.size() ? brief : bare;
-  const Words& longest = length == Length::Whole ? whole : length == Length::Bare ? bare : shortest;
-  const std::array<Words, 4> forms{longest, length == Length::Whole ? bare : longest, shortest, Words()};
-  const auto size_of = [&](const Words& label) {
-    return label.empty()
-               ? Vec2{std::max(count, 12 * stage.scale()), (count > 0 ? 16.0F : 12.0F) * stage.scale()}
-               : Vec2{text_width(stack_pen(stage), label) + 1.2F * stage.font + count, 1.8F * stage.font};
-  };
-  const auto take = [&](const Words& label, const Rect& box) {
-    stack.label = label;
-    placer.reserve(stack.box = box);
-  };
-  // A stack stays under the pointer while clicks go through its messages.
-  for (std::size_t i = 0; last != nullptr && i < (stack.count > 1 ? forms.size() - 1 : 1); ++i) {
-    const Rect kept = box_around(last->at, size_of(forms.at(i)));
-    if (placer.is_free(kept.inset(-1, -1))) return take(forms.at(i), kept);
+
+  // Leaves it without a label if there is no room.
+  void place_at_link(Length length) {
+    const Words& longest = length == Length::Whole ? whole_ : length == Length::Bare ? bare_ : shortest_;
+    const std::array<Words, 3> forms{longest, length == Length::Whole ? bare_ : longest, shortest_};
+    // A stack stays under the pointer while clicks go through its messages.
+    const StackPlace* last = last_place();
+    for (std::size_t i = 0; last != nullptr && !last->is_named && i < (stack_.count > 1 ? forms.size() : 1);
+         ++i) {
+      if (stays(forms.at(i), last->at)) return;
+    }
+    for (std::size_t i = 0; i < forms.size(); ++i) {
+      if ((i == 0 || forms.at(i) != forms.at(i - 1)) && takes(forms.at(i), 0, usual_aside())) return;
+    }
+  }
+
+  // Far from its link, a label is harder to read than a dot, but the user has to choose among these messages.
+  void place_anywhere() {
+    if (stage_.frame.waiting.is_by_hand && !is_crowded()) {
+      const StackPlace* last = last_place();
+      if (last != nullptr && last->is_named && stays(named_, last->at)) return;
+      if (takes(named_, 0, kFarAside) || takes(shortest_, usual_aside() + 1, kFarAside)) return;
+    }
+    takes({}, 0, usual_aside());
+  }
+
+ private:
+  Words shortest_label() const {
+    const Words brief = stack_.client != nullptr ? (is_reply(stack_) ? "reply" : "request")
+                                                 : brief_label_of(stack_.message->message);
+    return !brief.empty() && brief.size() < bare_.size() ? brief : bare_;
   }
   // In a crowd most places are taken, and trying all of them would slow the frame.
-  const bool is_crowded = stage.stacks.size() > kCrowd;
-  const int steps = is_crowded ? 8 : 32;
-  const auto takes = [&](const Words& label, int first_aside, int last_aside) {
+  bool is_crowded() const { return stage_.stacks.size() > kCrowd; }
+  // Only the clients' messages are white, so they can be told from others even far from their line.
+  int usual_aside() const {
+    return stack_.client != nullptr ? kFarAside : is_crowded() ? kNearAside / 2 : kNearAside;
+  }
+  const StackPlace* last_place() const {
+    for (const StackPlace& place : stage_.kept.stack_places) {
+      if (place.from == stack_.curve.at(0) && place.to == stack_.curve.at(1)) return &place;
+    }
+    return nullptr;
+  }
+  Vec2 size_of(const Words& label) const {
+    const float count = width_of_count(stage_, stack_);
+    return label.empty()
+               ? Vec2{std::max(count, 12 * stage_.scale()), (count > 0 ? 16.0F : 12.0F) * stage_.scale()}
+               : Vec2{text_width(stack_pen(stage_), label) + 1.2F * stage_.font + count,
+                      1.8F * stage_.font};
+  }
+  bool is_named(const Words& label) const { return stack_.message != nullptr && label == named_; }
+  bool fits(const Words& label, const Rect& box) const {
+    return placer_.is_free(box) && (is_named(label) || !misleads(stage_, stack_, box));
+  }
+  void take(const Words& label, const Rect& box) {
+    stack_.label = label;
+    stack_.is_named = is_named(label);
+    placer_.reserve(stack_.box = box);
+  }
+  bool stays(const Words& label, Vec2 at) {
+    const Rect box = box_around(at, size_of(label));
+    if (!fits(label, box.inset(-1, -1))) return false;
+    take(label, box);
+    return true;
+  }
+  // Takes the free place that is nearest to the link, and there to the stack's home.
+  bool takes(const Words& label, int first_aside, int last_aside) {
+    const int steps = is_crowded() ? 8 : 32;
     const Vec2 size = size_of(label);
+    const Curve& curve = stack_.curve;
+    const Vec2 way = normalised(curve.at(1) - curve.at(0));
     for (int aside = first_aside; aside <= last_aside; ++aside) {
-      const Rect box = find_place(placer, stack, size + Vec2{4, 4},
-                                  static_cast<float>(alternating(aside)) * size.y / 2, steps);
-      if (box.empty()) continue;
-      take(label, box.inset(2, 2));
-      return true;
+      const Vec2 offset = Vec2{-way.y, way.x} * (static_cast<float>(alternating(aside)) * size.y / 2);
+      for (int step = 0; step <= steps; ++step) {
+        const float at =
+            home_of(stack_) + static_cast<float>(alternating(step)) / static_cast<float>(steps);
+        if (at < 0 || at > 1) continue;
+        const Rect box = placer_.inside(box_around(curve.at(at) + offset, size + Vec2{4, 4}));
+        if (!fits(label, box) || distance_to(curve.at(stack_.end), box) < 6) continue;
+        take(label, box.inset(2, 2));
+        return true;
+      }
     }
     return false;
-  };
-  // Only the clients' messages are white, so they can be told from others even far from their line.
-  const int usual = stack.client != nullptr ? kFarAside : is_crowded ? kNearAside / 2 : kNearAside;
-  for (std::size_t i = 0; i + 1 < forms.size(); ++i) {
-    if ((i == 0 || forms.at(i) != forms.at(i - 1)) && takes(forms.at(i), 0, usual)) return;
   }
-  // Far from its link, a label is harder to read than a dot, but the user has to choose among these messages.
-  if (stage.frame.waiting.is_by_hand && !is_crowded && takes(shortest, usual + 1, kFarAside)) return;
-  takes({}, 0, usual);
-}
+
+  const Stage& stage_;
+  LabelPlacer& placer_;
+  WaitingStack& stack_;
+  Words whole_;
+  Words bare_;  // without its term and its state
+  Words shortest_;
+  Words named_;
+};
 
 void locate_messages(Stage& stage) {
   StackIndex index;
@@ -234,6 +315,8 @@ void locate_messages(Stage& stage) {
   }
 }
 
+Rect box_of_loss(const WaitingStack& stack) { return box_around(stack.curve.at(stack.end), {13, 13}); }
+
 bool lacks_label(const WaitingStack& stack) { return stack.label.empty(); }
 
 // Places the stacks that have no label yet, and reserves their room. If one is left with a dot, all of them begin again
@@ -242,9 +325,14 @@ void place_stacks(Stage& stage, LabelPlacer& placer) {
   const auto place_all = [&](LabelPlacer& room, Length length) {
     for (const WaitingStack& stack : stage.stacks) {
       if (!lacks_label(stack)) room.reserve(stack.box);
+      if (stack.end < 1 && stage.stacks.size() <= kCrowd) room.reserve(box_of_loss(stack));
     }
     for (WaitingStack& stack : stage.stacks) {
-      if (lacks_label(stack)) place_stack(stage, room, stack, length);
+      if (lacks_label(stack)) StackPlacer(stage, room, stack).place_at_link(length);
+    }
+    // These come last, so that they take no other label's place at its link.
+    for (WaitingStack& stack : stage.stacks) {
+      if (lacks_label(stack)) StackPlacer(stage, room, stack).place_anywhere();
     }
     return std::count_if(stage.stacks.begin(), stage.stacks.end(), lacks_label);
   };
@@ -321,8 +409,6 @@ void draw_across_empty_logs(const Stage& stage, const WaitingStack& stack) {
   }
 }
 
-Rect box_of_loss(const WaitingStack& stack) { return box_around(stack.curve.at(stack.end), {13, 13}); }
-
 }  // namespace
 
 void lay_out_waiting(Stage& stage) {
@@ -360,7 +446,7 @@ void settle_waiting(Stage& stage) {
   stage.kept.stack_places.clear();
   for (WaitingStack& stack : stage.stacks) {
     if (!stack.label.empty())
-      stage.kept.stack_places.push_back({stack.curve.at(0), stack.curve.at(1), stack.at});
+      stage.kept.stack_places.push_back({stack.curve.at(0), stack.curve.at(1), stack.at, stack.is_named});
     stack.has_cross = stack.end < 1 && stage.placer.is_free(box_of_loss(stack));
     if (stack.has_cross) stage.placer.reserve(box_of_loss(stack));
   }
