@@ -100,9 +100,10 @@ struct TopBar {
     }
     // They come last, so that no other button moves when they appear. Undo keeps its place when Redo joins it.
     const bool spells = in_words && !has_tabs && (has_few || !has_switch || width >= 1400);
-    if (has_redo && !has_few) offer("redo", Icon::Redo, spells, chrome.can_redo);
+    const bool is_redo_right = !has_few || width < 600;  // on a phone, in the place of the search
+    if (has_redo && is_redo_right) offer("redo", Icon::Redo, spells, chrome.can_redo);
     if (!has_few || chrome.can_undo || chrome.can_redo) offer("undo", Icon::Undo, spells, chrome.can_undo);
-    if (has_redo && has_few) offer("redo", Icon::Redo, spells);
+    if (has_redo && !is_redo_right) offer("redo", Icon::Redo, spells);
     // The last step of the tour needs the room for the views.
     if (has_tabs && !chrome.can_show(View::Logs)) {
       toggle("lesson_code", Tab::Code, "Show or hide the source code that has just decided.");
@@ -193,8 +194,9 @@ struct TopBar {
       selection.open_popup = "ask_raft";
     if (card == nullptr && (chrome.can_undo || chrome.can_redo)) {
       row.cut_right(ui.narrow() ? 0 : 6);
-      if (!ui.narrow() || chrome.can_redo) offer("redo", Icon::Redo, false, chrome.can_redo);
+      if (!ui.narrow()) offer("redo", Icon::Redo, false, chrome.can_redo);
       offer("undo", Icon::Undo, false, chrome.can_undo);
+      if (ui.narrow() && chrome.can_redo) offer("redo", Icon::Redo, false);
     }
     draw_course_link();
     const Pen pen = ui.regular(type::kBody, theme.muted);
