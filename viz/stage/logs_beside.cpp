@@ -99,9 +99,13 @@ void draw_logs_beside(const Stage& logs) {
   fill(ui.list(), {area.x, area.y + 16, 1, area.h - 32}, ink(ui.theme().line));
   if (logs.add_server.empty() || logs.add_server.x > area.x + 70)
     draw_text(ui.list(), ui.semibold(logs.font, ui.theme().text), {area.x + 18, area.y + 26}, "Logs");
-  if (logs.matrix.last < logs.matrix.first && !logs.shows_disks)
-    draw_text(ui.list(), ui.regular(logs.small, ui.theme().muted), logs.matrix.clip.center(),
-              "The logs are empty until a client writes.", Align::Center);
+  if (logs.matrix.last < logs.matrix.first && !logs.shows_disks) {
+    constexpr const char* kEmpty = "The logs are empty until a client writes.";
+    const Pen pen = ui.regular(logs.small, ui.theme().muted);
+    draw_text(ui.list(), pen, logs.matrix.clip.center(),
+              text_width(pen, kEmpty) <= logs.matrix.clip.w ? kEmpty : "The logs are empty.",
+              Align::Center);
+  }
   // With all controls or with disks, buttons take this place.
   if (logs.matrix.last >= logs.matrix.first && logs.selection.guide.has_few_controls && !logs.shows_disks)
     draw_entry_signs(ui, {area.x + 70, area.y + 14, area.w - 78, 24});
