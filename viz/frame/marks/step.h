@@ -27,9 +27,9 @@ inline raft::Index index_in(const raft::Decision& decision, std::size_t value) {
 std::optional<raft::Entry> entry_in(const sim::World& world, raft::NodeId server, raft::Index index);
 
 // Whether the entry that a leader has appended by Rule::ClientWrite is a membership change.
-inline bool is_membership_change(const ReplayedStep& step, const raft::Decision& write) {
-  if (write.rule != raft::Rule::ClientWrite) return false;
-  const auto entry = entry_in(step.after, write.node, index_in(write, 0));
+inline bool is_membership_change(const ReplayedStep& step, const raft::Decision& decision) {
+  if (decision.rule != raft::Rule::ClientWrite && decision.rule != raft::Rule::Commit) return false;
+  const auto entry = entry_in(step.after, decision.node, index_in(decision, 0));
   return entry && entry->type != raft::EntryType::Normal;
 }
 

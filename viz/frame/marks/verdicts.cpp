@@ -81,6 +81,31 @@ bool has_skipped_timeout(const ReplayedStep& step, const DecisionMark& mark) {
           !step.before.network().connected(leader, mark.server));
 }
 
+// The dissertation's PreVote refuses then (§9.6). As in etcd, ours leaves that to CheckQuorum.
+bool grants_despite_leader(const ReplayedStep& step, const raft::Decision& vote, const DecisionMark& mark) {
+  if (vote.rule != raft::Rule::PreVote || !vote.taken || !mark.change) return false;
+  const raft::NodeId leader = mark.change->before.soft_state.leader;
+  return !step.before.config().of(mark.server).check_quorum && leader != raft::kNone &&
+         leader == step.before.leader() && step.before.process(leader) == sim::ProcessState::Running &&
+         (leader == mark.server || step.before.network().connected(leader, mark.server));
+}
+
+// A duplicate, or a message that a longer one has overtaken.
+bool has_entries_already(const ReplayedStep& step, const raft::Decision& consistency) {
+  return consistency.taken && step.message != nullptr && !step.message->entries.empty() &&
+         step.find(raft::Rule::AppendNew) == nullptr && step.find(raft::Rule::AppendConflict) == nullptr;
+}
+
+DecisionMark::Sentence sentence_of_known_entries(const ReplayedStep& step, raft::NodeId follower) {
+  const raft::Entries& entries = step.message->entries;
+  const member::Member& member = step.after.member(follower);
+  const bool has_more = member.running() && member.node().last_index() > entries.back().index;
+  return {entries.size() == 1 ? "{n} has this entry already." : "{n} has these entries already.",
+          has_more ? "It keeps its later entries: only a conflict removes any." : "Its log stays as it is.",
+          {},
+          "appends nothing"};
+}
+
 void refine_election(const ReplayedStep& step, const raft::Decision& decision, const DecisionMark& mark,
                      DecisionMark::Sentence& one) {
   const bool follows = mark.change && mark.change->after.soft_state.role == raft::Role::Follower;
@@ -89,6 +114,8 @@ void refine_election(const ReplayedStep& step, const raft::Decision& decision, c
     case raft::Rule::PreVote:
       one.why = reason_of_vote(decision);
       if (has_skipped_timeout(step, mark)) one.why += " By hand, its silent leader counts as timed out.";
+      if (grants_despite_leader(step, decision, mark))
+        one.why += " Without CheckQuorum, a working leader is no reason to refuse.";
       one.tag = !decision.taken ? (lab::VoteGrounds(decision).is_free  ? "refuses: {p}'s log is behind"
                                    : decision.rule == raft::Rule::Vote ? "refuses"
                                                                        : words_for_taken_vote(decision).tag)
@@ -143,6 +170,7 @@ void refine(const ReplayedStep& step, const raft::Decision& decision, const Deci
                     ? "The message starts at index 1, so nothing has to match."
                     : "Its log matches {p}'s through entry {0}.";
       if (!decision.taken) one.tag = "rejects";
+      if (has_entries_already(step, decision)) one = sentence_of_known_entries(step, decision.node);
       break;
     case raft::Rule::VoteStaleTerm:
     case raft::Rule::AppendStaleTerm:
@@ -177,6 +205,9 @@ void refine(const ReplayedStep& step, const raft::Decision& decision, const Deci
                "The entry has enough copies, but is of term {1}, and the current term is {2}.",
                {},
                "old term: no commit"};
+      // The paper counts the new voters already (§6).
+      if (decision.holds[0] && is_membership_change(step, decision))
+        one.why += " As in etcd, the change counts only after its commit.";
       break;
     case raft::Rule::Apply:
       one.what = base::text("{n} applies ", index_in(decision, 1) + 1 == index_in(decision, 2)
@@ -280,7 +311,7 @@ struct Refusing {
   bool only_if_alone = false;  // no rule has said anything
 };
 constexpr std::array<Refusing, 5> kRefusings{{
-    {raft::Event::Kind::ProposalRefused, " refuses the request.", "refuses"},
+    {raft::Event::Kind::ProposalRefused, " refuses the request.", "refuses the request"},
     {raft::Event::Kind::ConfChangeRefused, " refuses the membership change.", "refuses the change"},
     {raft::Event::Kind::CampaignRefused, " starts no election.", "starts no election"},
     {raft::Event::Kind::ReadHeld, " cannot serve the read yet.", "", true},
