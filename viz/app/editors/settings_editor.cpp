@@ -43,6 +43,9 @@ void tell_consequences(const lab::Scenario& before, const lab::Scenario& after, 
   } else if (has_past) {
     warnings = " Replayed from the start with the new setting.";
   }
+  const auto names_message = [](const lab::Action& action) { return action.command.message != 0; };
+  if (has_past && std::any_of(after.actions.begin(), after.actions.end(), names_message))
+    warnings += " That changes the messages, so your moves of single messages may fail, or hit others.";
   for (const std::string& warning : after.warnings) warnings += " Warning: " + warning + '.';
   const auto is_skipped = [](const lab::Action& action) { return !action.skip.empty(); };
   const auto skipped = std::count_if(after.actions.begin(), after.actions.end(), is_skipped);
