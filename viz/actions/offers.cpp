@@ -415,6 +415,13 @@ Offer retry_offer(std::uint64_t request) {
           {.kind = CommandKind::Retry, .request = request}};
 }
 
+Offer operator_offer() {
+  return {"operate",
+          "Continue",
+          "The operator takes the next step of the change, if the cluster is ready for it.",
+          {.kind = CommandKind::Operate}};
+}
+
 std::vector<Offer> timer_offers(const Frame& frame, const MemberView& member) {
   std::vector<Offer> offers;
   if (frame.cluster == nullptr) return offers;
@@ -427,6 +434,10 @@ std::vector<Offer> timer_offers(const Frame& frame, const MemberView& member) {
     offers.push_back({"check_quorum", "Check quorum",
                       "Steps down unless a majority has replied since its last check.",
                       about(CommandKind::CheckQuorum, member.id)});
+  if (runs && is_leader(member) && member.status.lead_transferee != raft::kNone)
+    offers.push_back({"abort_transfer", "Abort transfer",
+                      "Gives up the transfer, as it would after an election timeout.",
+                      about(CommandKind::AbortTransfer, member.id)});
   if (runs && member.sync_ends_us != 0)
     offers.push_back({"finish_sync", "Finish sync", "Its disk finishes the sync that is under way.",
                       about(CommandKind::FinishSync, member.id)});

@@ -58,6 +58,7 @@ std::vector<Offer> client_message_offers(const sim::ClientMessage& message);
 // What time would bring to `member`: its heartbeats, its check of the quorum, the end of its sync, a client's retry.
 std::vector<Offer> timer_offers(const Frame& frame, const MemberView& member);
 Offer retry_offer(std::uint64_t request);
+Offer operator_offer();
 // Damages the middle of a record.
 std::vector<Offer> damage_offers(raft::NodeId member, const RecordView& record);
 

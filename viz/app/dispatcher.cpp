@@ -267,7 +267,9 @@ void Dispatcher::deliver_more(double real_s) {
                 false);
     // The last caption is seldom the one that matters.
     if (!frame.waiting.next && deliveries_.made() > 1) {
-      summary_ = {kept("All delivered. " + summary_of(frame)), frame.digest};
+      const std::size_t left = frame.waiting.held_back;
+      const Words except = left == 0 ? Words() : ", except " + digits(left) + " held back";
+      summary_ = {kept("All delivered" + except + ". " + summary_of(frame)), frame.digest};
       bench.say(summary_.text, false);
     }
     to_.sessions.keep();

@@ -173,8 +173,10 @@ struct Waiting {
   bool is_by_hand = false;  // the user has acted at this instant
   std::vector<ClientMessageView> clients;
   std::size_t messages = 0;            // of servers and clients, except those that are held or delayed
+  std::size_t held_back = 0;           // the held and the delayed ones
   std::optional<sim::Command> next;    // delivers the first of them, or else finishes a sync
   std::vector<std::uint64_t> retries;  // the requests that have nothing in flight, and can be retried
+  bool has_operator = false;           // who adds, removes or configures a server, step by step
   std::vector<std::size_t> actions;    // those of the present instant, as indexes in Frame::actions
 };
 

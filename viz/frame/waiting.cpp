@@ -77,12 +77,17 @@ void add_waiting(const lab::Timeline& timeline, bool is_shown, Frame& frame) {
     waiting.actions.push_back(i);
     waiting.is_by_hand = waiting.is_by_hand || (mark.event != 0 && mark.event <= frame.event);
   }
+  waiting.has_operator = world.is_operator_busy();
   add_clients(world, frame);
   for (MessageView& view : frame.messages) {
     // The user may have asked for these heartbeats.
     view.waits = !is_routine(view) || (!view.doomed && brings_news(frame, view.message)) ||
                  (waiting.is_by_hand && view.sent_us == frame.time_us);
-    if (!view.waits || view.is_held || view.is_delayed) continue;
+    if (!view.waits) continue;
+    if (view.is_held || view.is_delayed) {
+      ++waiting.held_back;
+      continue;
+    }
     ++waiting.messages;
     if (!waiting.next) waiting.next = move_for(sim::Command::Kind::Deliver, view);
   }

@@ -74,9 +74,10 @@ class Core {
   Refusal propose(std::span<base::Bytes> payloads);
   // See RawNode::tick().
   bool tick();
-  // For teaching: what a timer would do later. The first two REQUIRE a leader.
+  // For teaching: what a timer would do later. The first three REQUIRE a leader.
   void send_heartbeats_early();
   void check_quorum_early();
+  void abort_transfer_early();
   void let_leader_contact_lapse();
   ConfState apply_conf_change(const ConfChange& change, Index at = {});
   Epoch epoch() const { return epoch_; }

@@ -58,6 +58,10 @@ void Core::check_quorum_early() {
   step({.type = MessageType::MsgCheckQuorum, .from = id()});
 }
 
+void Core::abort_transfer_early() {
+  if (lead_transferee_ != kNone) abort_transfer();
+}
+
 // As if an election timeout had passed in silence. It breaks a leader's lease.
 void Core::let_leader_contact_lapse() {
   if (role_ == Role::Follower) leader_ = kNone;

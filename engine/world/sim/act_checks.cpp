@@ -145,10 +145,12 @@ base::Status World::check_resolved(const Command& command) const {
     case Kind::Heartbeat:
     case Kind::CheckQuorum:
     case Kind::FinishSync:
+    case Kind::AbortTransfer:
       if (auto status = running_needed(command.node); !status) return status;
       return check_move(command);
     case Kind::DropAll:
     case Kind::Retry:
+    case Kind::Operate:
       return check_move(command);
     case Kind::Decide:
       return check_choice(command);

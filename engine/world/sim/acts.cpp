@@ -205,6 +205,8 @@ void World::execute(const Command& asked, std::uint32_t action, TransferReason r
     case Kind::CheckQuorum:
     case Kind::FinishSync:
     case Kind::Retry:
+    case Kind::AbortTransfer:
+    case Kind::Operate:
       make_move(command);
       break;
     case Kind::Drift: {

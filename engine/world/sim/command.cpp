@@ -43,7 +43,7 @@ bool is_about_client(const Command& command) { return command.request != 0 || co
 bool stands_in_for_time(const Command& command) {
   using Kind = Command::Kind;
   if (command.kind == Kind::Deliver) return command.at_once || is_about_client(command);
-  return command.kind >= Kind::Heartbeat && command.kind <= Kind::Retry;
+  return command.kind >= Kind::Heartbeat && command.kind <= Kind::Operate;
 }
 
 bool is_move(const Command& command) {

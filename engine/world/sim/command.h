@@ -201,18 +201,20 @@ struct Command {
     Damage,     // flips `bit` of byte `offset` of `file` on node's disk; if `zeroed`, loses its sector
     Snapshot,   // node makes a snapshot of its store and compacts its log
     Reconfigure,  // node (kNone: the leader) proposes `changes` of the configuration, joint as `transition` says
-    LeaveJoint,    // node (kNone: the leader) proposes to leave the joint configuration
-    SetProcess,    // sets the speed of node's process (kNone: every process)
-    AddServer,     // a free or a new server becomes a learner, catches up and is promoted (operations.h)
-    RemoveServer,  // node (kNone: a failed or the last follower) hands over if it leads, and leaves
-    Configure,     // node is restarted with `settings`; kNone: every server, one after the other
-    Decide,        // when `message` arrives, its receiver does as `choice` says
-    TearWrite,     // node loses power during its next sync of entries, whose last record is torn
-    DropAll,       // every message in flight is lost, those of clients too
-    Heartbeat,     // node, a leader, sends its heartbeats now
-    CheckQuorum,   // node, a leader, checks now whether it has heard from a majority
-    FinishSync,    // the sync of node's disk ends now
-    Retry,         // the client stops waiting for the reply to `request`, and sends it again
+    LeaveJoint,     // node (kNone: the leader) proposes to leave the joint configuration
+    SetProcess,     // sets the speed of node's process (kNone: every process)
+    AddServer,      // a free or a new server becomes a learner, catches up and is promoted (operations.h)
+    RemoveServer,   // node (kNone: a failed or the last follower) hands over if it leads, and leaves
+    Configure,      // node is restarted with `settings`; kNone: every server, one after the other
+    Decide,         // when `message` arrives, its receiver does as `choice` says
+    TearWrite,      // node loses power during its next sync of entries, whose last record is torn
+    DropAll,        // every message in flight is lost, those of clients too
+    Heartbeat,      // node, a leader, sends its heartbeats now
+    CheckQuorum,    // node, a leader, checks now whether it has heard from a majority
+    FinishSync,     // the sync of node's disk ends now
+    Retry,          // the client stops waiting for the reply to `request`, and sends it again
+    AbortTransfer,  // node, a leader, gives up its transfer now
+    Operate,  // the operator takes the next step of AddServer, RemoveServer or Configure now, if it can
   };
   Kind kind = Kind::HealAll;
   raft::NodeId node{};
@@ -261,7 +263,7 @@ struct Command {
 
   friend bool operator==(const Command&, const Command&) = default;
 };
-inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::Kind::Retry) + 1;
+inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::Kind::Operate) + 1;
 
 // The default name, "S3"; "the leader" for a stand-in. Texts for users take Names::of() instead.
 std::string name(raft::NodeId node);

@@ -385,6 +385,10 @@ ActionRow make_row(Kind kind) {
       return {"finish_sync", {node}, " {node}", "{node}'s disk finishes its sync."};
     case Kind::Retry:
       return {"retry", {{&kRequest, kNeeded}}, " request {request}"};
+    case Kind::AbortTransfer:
+      return {"abort_transfer", {node}, " {node}", "{node} is told to give up its transfer now."};
+    case Kind::Operate:
+      return {"operate", {}};
     case Kind::Duplicate:
       return {"duplicate", {message}, " message {message}"};
     case Kind::Deliver:

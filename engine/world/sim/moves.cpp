@@ -64,6 +64,9 @@ base::Status World::check_move(const Command& command) const {
     return base::Error{"no message is in flight"};
   }
   if (command.kind == Kind::Retry) return check_retry(*this, command.request, client_messages());
+  if (command.kind == Kind::Operate)
+    return is_operator_busy() ? base::Status()
+                              : base::Error{"no server is being added, removed or configured"};
   const Replica& r = replica(command.node);
   const std::string who = name(command.node);
   if (command.kind == Kind::FinishSync) {
@@ -74,6 +77,8 @@ base::Status World::check_move(const Command& command) const {
   if (r.waits_for_disk()) return base::Error{who + " is waiting for its disk"};
   if (command.kind == Kind::CheckQuorum && !config_.of(command.node).check_quorum)
     return base::Error{"CheckQuorum is off at " + who};
+  if (command.kind == Kind::AbortTransfer && r.member().status().lead_transferee == raft::kNone)
+    return base::Error{who + " is not transferring its leadership"};
   return {};
 }
 
@@ -105,12 +110,17 @@ void World::make_move(const Command& command) {
       while (agenda_.take_first(is_planned)) continue;
       return clients_.retry_now(*this, command.request);
     }
+    case Kind::Operate: {
+      const auto look = agenda_.take_first([](const Due& due) { return due.kind == Due::Kind::Operate; });
+      return on_operate(static_cast<std::size_t>(look.value().subject));
+    }
     default: {
       Replica& r = replica(command.node);
       catch_up(r);
       if (r.process != ProcessState::Running || r.member().node().role() != raft::Role::Leader) return;
-      command.kind == Kind::Heartbeat ? r.machine.core().send_heartbeats_early()
-                                      : r.machine.core().check_quorum_early();
+      if (command.kind == Kind::Heartbeat) r.machine.core().send_heartbeats_early();
+      if (command.kind == Kind::CheckQuorum) r.machine.core().check_quorum_early();
+      if (command.kind == Kind::AbortTransfer) r.machine.core().abort_transfer_early();
       return pump(r);
     }
   }

@@ -103,6 +103,8 @@ void Network::change(const Command& command) {
     case Kind::CheckQuorum:
     case Kind::FinishSync:
     case Kind::Retry:
+    case Kind::AbortTransfer:
+    case Kind::Operate:
       CHECK(false, describe(command.kind), " does not change links");
   }
 }

@@ -14,6 +14,18 @@ namespace raftarium::sim {
 using base::text;
 using raft::NodeId;
 
+std::string World::awaited_by(const OperatorTask& operation) const {
+  return operation.command.kind == Command::Kind::Configure ? awaited_by_settings(operation)
+                                                            : awaited_by_change(operation);
+}
+
+std::string World::awaited_by_operator() const {
+  for (const std::vector<OperatorTask>& queue : operations_) {
+    if (!queue.empty()) return awaited_by(queue.front());
+  }
+  return {};
+}
+
 std::vector<UnfinishedOperation> World::unfinished_operations() const {
   std::vector<UnfinishedOperation> all = failed_operations_;
   const auto add = [&](std::uint32_t action, std::string why) {
@@ -23,8 +35,7 @@ std::vector<UnfinishedOperation> World::unfinished_operations() const {
   for (const std::vector<OperatorTask>& queue : operations_) {
     if (queue.empty()) continue;
     const OperatorTask& first = queue.front();
-    const std::string awaited = first.command.kind == Command::Kind::Configure ? awaited_by_settings(first)
-                                                                               : awaited_by_change(first);
+    const std::string awaited = awaited_by(first);
     if (!awaited.empty()) add(first.action, "it still waits for " + awaited);
     const std::string ahead = awaited.empty()     ? awaited_leader()
                               : first.action == 0 ? text("an earlier ", describe(first.command.kind))

@@ -150,6 +150,11 @@ class World : private Scene {
   raft::ConfState planned_configuration() const;
   // True if a running voter of `configuration` can exchange messages with a running majority of it.
   bool has_working_majority(const raft::ConfState& configuration) const;
+  bool is_operator_busy() const {
+    return !operations_[kMembershipQueue].empty() || !operations_[kSettingsQueue].empty();
+  }
+  // "S6 to catch up". Empty if the first operation is done, or there is none.
+  std::string awaited_by_operator() const;
   // The operations of numbered actions that still wait or have failed, one for each action.
   std::vector<UnfinishedOperation> unfinished_operations() const;
   // The voters whose grants for the previous term `node` has counted in its last pre-vote. Empty since version 8.
@@ -332,6 +337,7 @@ class World : private Scene {
   bool stop_for_settings(OperatorTask& operation, raft::NodeId node);
 
   // operation_waits.cpp: says what the first operation of a queue waits for. The text is empty if it is done.
+  std::string awaited_by(const OperatorTask& operation) const;
   std::string awaited_by_change(const OperatorTask& operation) const;
   std::string awaited_by_settings(OperatorTask operation) const;
   std::string awaited_leader() const;

@@ -56,9 +56,10 @@ void serve_newest_request(World& world) {
 
 Command random_move(const World& world, base::Prng& prng) {
   static const std::vector kOnServers{
-      Kind::Timeout, Kind::Heartbeat, Kind::CheckQuorum, Kind::FinishSync, Kind::FinishSync,
-      Kind::Restart, Kind::Restart,   Kind::Resume,      Kind::Resume,     Kind::HealAll,
-      Kind::HealAll, Kind::Crash,     Kind::Pause,       Kind::Isolate,    Kind::DropAll};
+      Kind::Timeout,    Kind::Heartbeat, Kind::CheckQuorum, Kind::FinishSync,
+      Kind::FinishSync, Kind::Restart,   Kind::Restart,     Kind::Resume,
+      Kind::Resume,     Kind::HealAll,   Kind::HealAll,     Kind::Crash,
+      Kind::Pause,      Kind::Isolate,   Kind::DropAll,     Kind::AbortTransfer};
   const auto below = [&](std::size_t count) { return prng.below(static_cast<std::uint32_t>(count)); };
   const NodeId node(1 + below(world.members().size()));
   const Kind on_message = below(12) == 0 ? Kind::Drop : Kind::Deliver;
@@ -75,6 +76,8 @@ Command random_move(const World& world, base::Prng& prng) {
   if (choice == 30) return put("x", std::to_string(world.steps()), node);
   if (choice == 31) return {.kind = Kind::Read, .node = node, .key = "x"};
   if (choice == 32) return {.kind = Kind::Retry, .request = 1 + below(world.requests().size() + 1)};
+  if (choice == 33 && below(3) == 0)
+    return {.kind = Kind::Transfer, .node = node, .peer = NodeId(1 + below(world.members().size()))};
   return act(kOnServers[below(kOnServers.size())], node);
 }
 

@@ -56,10 +56,14 @@ class Lecturer : public FreePlayer {
   void in_menu(std::size_t who, const std::string& page, const std::string& row) {
     choose(base::text("member.", ids.at(who).value()), {"offer.more", "menu." + page, "menu." + row});
   }
-  void deliver(std::size_t from, std::size_t to) { choose(stack(from, to), {"offer.message.deliver"}); }
-  void delay(std::size_t from, std::size_t to) {
-    choose(stack(from, to), {"offer.more", "menu.message.delay"});
+  void in_menu(std::size_t who, const std::string& row) {
+    choose(base::text("member.", ids.at(who).value()), {"offer.more", "menu." + row});
   }
+  void deliver(std::size_t from, std::size_t to) { choose(stack(from, to), {"offer.message.deliver"}); }
+  void on_message(std::size_t from, std::size_t to, const std::string& row) {
+    choose(stack(from, to), {"offer.more", "menu.message." + row});
+  }
+  void delay(std::size_t from, std::size_t to) { on_message(from, to, "delay"); }
   void at_client_message(const std::string& which, std::size_t who, const std::string& offer) {
     choose(base::text("waiting.", which, '.', ids.at(who).value()), {"offer.message." + offer});
   }
@@ -451,6 +455,156 @@ TEST_SUITE("by hand") {
       lecturer.draw(2);
       EXPECT(lecturer.has("next_message"));
     }
+  }
+
+  TEST_CASE("a transfer whose TimeoutNow is lost is given up by hand, and writes go on") {
+    for (const char* dialect : kBothDialects) {
+      CAPTURE(dialect);
+      Lecturer lecturer(dialect);
+      lecturer.in_menu(0, "transfer");
+      lecturer.push("drop_all");
+      lecturer.at_server(0, "abort_transfer");
+      lecturer.expect_said("{0} aborts");
+      write_at(lecturer, 0);
+      lecturer.finish(10, "{0} leads. The client's write x=1 is acknowledged.");
+    }
+  }
+
+  TEST_CASE("servers are removed and added while no time passes, the leader too") {
+    using Kind = sim::Command::Kind;
+    for (const char* dialect : kBothDialects) {
+      for (const auto& [kind, who] :
+           {std::pair(Kind::RemoveServer, 0), {Kind::RemoveServer, 1}, {Kind::AddServer, -1}}) {
+        CAPTURE(dialect);
+        CAPTURE(who);
+        Lecturer lecturer(dialect);
+        const NodeId server = who < 0 ? raft::kNone : lecturer.ids.at(static_cast<std::size_t>(who));
+        lecturer.app().act(about(kind, server));
+        lecturer.draw(3);
+        for (int round = 0; lecturer.has("operate"); ++round) {
+          REQUIRE(round < 8);
+          lecturer.push("operate");
+          if (lecturer.frame().waiting.next) lecturer.push("deliver_all");
+        }
+        const raft::ConfState voters =
+            lecturer.world().member(lecturer.world().leader()).node().conf_state();
+        EXPECT(voters.voters.size() == (kind == Kind::AddServer ? 6 : 4));
+        EXPECT_FALSE(voters.has(server));
+        lecturer.expect_said("The operator has nothing more to do.");
+        lecturer.finish(16);
+      }
+    }
+  }
+
+  TEST_CASE("the operator says what it waits for") {
+    Lecturer lecturer("paper");
+    lecturer.app().act(about(sim::Command::Kind::RemoveServer, lecturer.ids[1]));
+    lecturer.draw(3);
+    for (const char* button : {"operate", "drop_all", "operate"}) lecturer.push(button);
+    lecturer.expect_said("The operator looks at the cluster again. It waits for {0} to commit");
+    EXPECT(lecturer.sentence_in("waiting_count") == "The operator waits ");
+  }
+
+  TEST_CASE("a follower says that it has the entries of a duplicate, and keeps later ones") {
+    for (const char* dialect : kBothDialects) {
+      CAPTURE(dialect);
+      Lecturer lecturer(dialect);
+      lecturer.at_server(0, "propose");
+      lecturer.push("deliver_next");
+      lecturer.on_message(0, 1, "duplicate");
+      lecturer.on_message(0, 1, "duplicate");
+      lecturer.deliver(0, 1);
+      lecturer.deliver(0, 1);
+      lecturer.expect_said("{1} has this entry already. Its log stays as it is.");
+      lecturer.delay(0, 1);
+      lecturer.at_server(0, "propose");
+      lecturer.at_client_message("request", 0, "deliver");
+      // The delayed message does not hide the new one.
+      EXPECT(lecturer.sentence_in(lecturer.stack(0, 1)).find("delayed") == std::string::npos);
+      lecturer.deliver(0, 1);
+      lecturer.deliver(0, 1);
+      EXPECT(lecturer.log_of(1) == "x=1 x=2");
+      lecturer.expect_said("It keeps its later entries");
+    }
+  }
+
+  TEST_CASE("a message that is held back is counted") {
+    Lecturer lecturer("paper");
+    lecturer.at_server(0, "propose");
+    lecturer.push("deliver_next");
+    lecturer.delay(0, 1);
+    lecturer.click("deliver_all");
+    while (lecturer.app().workbench().chrome().delivers_all) lecturer.draw(1, Screen::kLongPictureS);
+    EXPECT(lecturer.view("notice").starts_with("All delivered, except 1 held back."));
+    EXPECT(lecturer.sentence_in("waiting_count") == "1 held back ");
+  }
+
+  TEST_CASE("a message that will be lost hides none that will arrive") {
+    Lecturer lecturer("paper");
+    lecturer.at_server(1, "isolate");
+    lecturer.at_server(1, "timeout");
+    lecturer.push("try.undo_split");
+    lecturer.at_server(0, "heartbeat");
+    lecturer.deliver(0, 1);
+    lecturer.deliver(1, 0);
+    lecturer.expect_said("{0} steps down: a message from {1} has term");
+  }
+
+  TEST_CASE("captions say where etcd's rules differ from what a reader of the paper expects") {
+    for (const bool has_check_quorum : {false, true}) {
+      Lecturer lecturer(
+          base::text("paper\npre_vote=true\ncheck_quorum=", has_check_quorum ? "true" : "false"));
+      lecturer.at_server(1, "timeout");
+      lecturer.deliver(1, 0);
+      lecturer.expect_said(has_check_quorum
+                               ? "{0} ignores"
+                               : "Without CheckQuorum, a working leader is no reason to refuse.");
+      lecturer.deliver(1, 2);
+      lecturer.expect_said(
+          has_check_quorum
+              ? "{2} ignores"
+              : "{2} would vote for {1}. Their logs are equally up to date. Without CheckQuorum");
+    }
+    Lecturer lecturer("paper");
+    lecturer.app().act({.kind = sim::Command::Kind::Reconfigure,
+                        .changes = {{sim::Change::Kind::Remove, lecturer.ids[0]}}});
+    lecturer.draw(3);
+    lecturer.deliver(0, 1);
+    lecturer.deliver(1, 0);
+    lecturer.expect_said("3 of 5 servers. As in etcd, the change counts only after its commit.");
+  }
+
+  TEST_CASE("on a phone, no label stands on the line of another link") {
+    for (const char* dialect : kBothDialects) {
+      for (int writes = 1; writes <= 3; ++writes) {
+        CAPTURE(dialect);
+        CAPTURE(writes);
+        Lecturer lecturer(dialect, {390, 664});
+        for (int i = 0; i < writes; ++i) {
+          lecturer.at_server(0, "propose");
+          lecturer.at_client_message("request", 0, "deliver");
+        }
+        const auto server = [&](std::size_t who) {
+          return lecturer.region(base::text("member.", lecturer.ids[who].value())).center();
+        };
+        for (std::size_t to = 1; to < 5; ++to) {
+          const Vec2 label = lecturer.region(lecturer.stack(0, to)).center();
+          if (lecturer.sentence_in(lecturer.stack(0, to)).contains("→")) continue;  // it names its receiver
+          const float own = distance_to_segment(label, server(0), server(to));
+          for (std::size_t other = 1; other < 5; ++other)
+            EXPECT(distance_to_segment(label, server(0), server(other)) >= std::min(8.0F, own - 4));
+        }
+      }
+    }
+  }
+
+  TEST_CASE("on a phone, Undo stays under the finger") {
+    Lecturer lecturer("paper", {390, 664});
+    for (int i = 0; i < 2; ++i) lecturer.at_server(0, "propose");
+    const Vec2 undo = lecturer.region("transport.undo").center();
+    lecturer.click("transport.undo");
+    REQUIRE(lecturer.has("transport.redo"));
+    EXPECT(lecturer.region("transport.undo").center() == undo);
   }
 
   TEST_CASE("the timeline steps through the moves of one instant, and a video has time for each") {

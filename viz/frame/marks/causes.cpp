@@ -230,7 +230,7 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
   if (action != nullptr && sim::is_about_client(*action) && first.kind != Kind::ActRefused)
     mark.request = std::max(action->request, action->reply);
   const bool is_decided =
-      first.kind == Kind::Acted && sim::stands_in_for_time(*action) && !step.decisions.empty();
+      first.kind == Kind::Acted && sim::stands_in_for_time(*first.command) && !step.decisions.empty();
   if ((first.kind == Kind::Acted && !is_decided) || first.kind == Kind::ActRefused) {
     describe_as_told(step, mark);
     if (first.kind == Kind::Acted && first.command->kind == sim::Command::Kind::Restart &&

@@ -68,6 +68,15 @@ bool has_just_moved(const Frame& frame) {
          });
 }
 
+Words what_waits(const Waiting& waiting) {
+  if (waiting.messages > 0)
+    return digits(waiting.messages) + (waiting.messages == 1 ? " message waits" : " messages wait");
+  if (waiting.next) return "A disk syncs";
+  if (waiting.has_operator) return "The operator waits";
+  if (waiting.held_back > 0) return digits(waiting.held_back) + " held back";
+  return waiting.retries.empty() ? "Nothing waits" : "The client waits";
+}
+
 // The buttons keep their places while the count changes.
 void draw_move_buttons(const DockRoom& room, Rect row) {
   const auto& [frame, chrome, selection, commands, ui, area] = room;
@@ -76,12 +85,7 @@ void draw_move_buttons(const DockRoom& room, Rect row) {
   const Pen pen = ui.semibold(type::kBody, ui.theme().text);
   if (const float width = text_width(pen, "000 messages wait") + 12; width <= spare) {
     const Rect at = row.cut_left(width);
-    const Words count = waiting.messages > 1      ? digits(waiting.messages) + " messages wait"
-                        : waiting.messages == 1   ? "1 message waits"
-                        : waiting.next            ? "A disk syncs"
-                        : waiting.retries.empty() ? "Nothing waits"
-                                                  : "The client waits";
-    draw_text(ui.list(), pen, {at.right() - 12, at.center().y}, count, Align::Right);
+    draw_text(ui.list(), pen, {at.right() - 12, at.center().y}, what_waits(waiting), Align::Right);
     ui.region("waiting_count", at);
   }
   for (const MoveButton& one : kMoveButtons) {
@@ -89,9 +93,13 @@ void draw_move_buttons(const DockRoom& room, Rect row) {
     const bool is_first = &one == kMoveButtons.data();
     const char* label = spare < 0 ? one.brief : control.words();
     const Rect at = row.cut_left(std::min(row.w, ui.button_width(label)));
-    if (!waiting.next && !waiting.retries.empty() && &one == &kMoveButtons.back()) {
-      const Offer retry = retry_offer(waiting.retries.back());
-      if (ui.button(at, {retry.name, retry.label, retry.tooltip, ""})) commands.act(retry.command);
+    if (!waiting.next && (waiting.has_operator || !waiting.retries.empty()) &&
+        &one == &kMoveButtons.back()) {
+      const Offer offer = waiting.has_operator ? operator_offer() : retry_offer(waiting.retries.back());
+      if (ui.button(
+              Rect{at.x, at.y, std::min(at.w + row.w, std::max(at.w, ui.button_width(offer.label))), at.h},
+              {offer.name, offer.label, offer.tooltip, ""}))
+        commands.act(offer.command);
       return;
     }
     if (chrome.delivers_all && &one == &kMoveButtons[1]) label = "Stop";
@@ -157,8 +165,9 @@ void draw_suggestions(const DockRoom& room) {
     row.cut_right(kSuggestionGap);
   }
   const Waiting& waiting = frame.waiting;
-  const bool has_moves = !chrome.playing && waiting.is_shown &&
-                         (waiting.next || !waiting.retries.empty() || has_just_moved(frame));
+  const bool has_moves =
+      !chrome.playing && waiting.is_shown &&
+      (waiting.next || waiting.has_operator || !waiting.retries.empty() || has_just_moved(frame));
   const float spare = has_moves             ? width_of_move_buttons(ui)
                       : guide.is_taken_over ? 0
                                             : kTouchTarget + kSuggestionGap;

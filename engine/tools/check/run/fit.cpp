@@ -41,6 +41,8 @@ const char* misfit_of_kind(Command::Kind kind) {
     case Kind::CheckQuorum:
     case Kind::FinishSync:
     case Kind::Retry:
+    case Kind::AbortTransfer:
+    case Kind::Operate:
       return kByHand;
     case Kind::SetProcess:
       return "a program has its own speed; use pause or drift";

@@ -230,6 +230,8 @@ void Run::execute(const sim::Command& command) {
     case Act::CheckQuorum:
     case Act::FinishSync:
     case Act::Retry:
+    case Act::AbortTransfer:
+    case Act::Operate:
     case Act::SetProcess:
       CHECK(false, "check_fit() must refuse ", sim::describe(command.kind));
   }

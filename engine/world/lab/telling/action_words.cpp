@@ -16,7 +16,7 @@ namespace {
 using ActionKind = sim::Command::Kind;
 
 // The keys of the other kinds are English already.
-constexpr std::array<std::pair<ActionKind, std::string_view>, 24> kActionNames{
+constexpr std::array<std::pair<ActionKind, std::string_view>, 26> kActionNames{
     {{ActionKind::Put, "write"},
      {ActionKind::Load, "client load"},
      {ActionKind::HealAll, "heal all"},
@@ -30,6 +30,8 @@ constexpr std::array<std::pair<ActionKind, std::string_view>, 24> kActionNames{
      {ActionKind::DropAll, "drop all messages"},
      {ActionKind::CheckQuorum, "check quorum"},
      {ActionKind::FinishSync, "finish sync"},
+     {ActionKind::AbortTransfer, "abort transfer"},
+     {ActionKind::Operate, "operator's step"},
      {ActionKind::Drift, "clock drift"},
      {ActionKind::Jump, "clock jump"},
      {ActionKind::SetDisk, "set disk"},

@@ -85,6 +85,7 @@ bool is_told_elsewhere(const sim::World& world, const sim::Event& event) {
   const sim::Event& first = world.events().front();
   if (first.kind != Kind::Acted || !sim::stands_in_for_time(*first.command)) return false;
   const sim::Command& move = *first.command;
+  if (move.kind == sim::Command::Kind::Operate) return &event == &first && world.events().size() > 1;
   if (event.kind == Kind::Acted) return move.reply != 0;
   if (event.kind == Kind::Lost || event.kind == Kind::SnapshotPart) return event.message_id == move.message;
   return move.kind == sim::Command::Kind::Retry;

@@ -178,6 +178,13 @@ Told about_healing(const sim::World& world, const sim::Command& command) {
   return told;
 }
 
+Told about_operator(const sim::World& world) {
+  if (!world.is_operator_busy()) return {"The operator has nothing more to do.", ""};
+  const std::string awaited = world.awaited_by_operator();
+  return {"The operator looks at the cluster again.",
+          awaited.empty() ? "" : text("It waits for ", awaited, '.')};
+}
+
 Told about_removal(const sim::World& world, raft::NodeId node) {
   Told told{text(world.name(node), " will leave the cluster."),
             node == world.leader() ? "It is the leader, so it transfers leadership first." : ""};
@@ -283,6 +290,8 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
               "It becomes a learner first, and a voter once it has caught up."};
     case Kind::RemoveServer:
       return about_removal(world, command.node);
+    case Kind::Operate:
+      return about_operator(world);
     case Kind::Configure:
       if (command.node == raft::kNone) {
         return {text("A rolling restart is requested, with new settings: ",
