@@ -31,7 +31,8 @@ raftarium_module(
     stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_row.cpp stage/members.cpp stage/messages.cpp
     stage/offers.cpp stage/plates.cpp stage/pointers.cpp stage/regions.cpp stage/ring_layout.cpp stage/label_placer.cpp
     stage/rows.cpp stage/shapes.cpp stage/site_layout.cpp stage/sites.cpp stage/stage.cpp stage/tally.cpp
-    stage/disks.cpp stage/words.cpp stage/outlook.cpp stage/waiting.cpp stage/figures.cpp stage/roles.cpp
+    stage/disks.cpp stage/words.cpp stage/outlook.cpp stage/waiting.cpp stage/waiting_places.cpp
+    stage/figures.cpp stage/roles.cpp
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/suggestions.cpp
     panels/bars/topbar.cpp panels/bars/transport.cpp
     panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp
