@@ -80,7 +80,8 @@ Words fate_of(const Frame& frame, const RequestView& request) {
       "The client's " + (request.read ? "read of " + Words(request.key) : Words(request.text));
   if (request.status == sim::RequestState::Refused) return what + " was rejected. ";
   if (request.status != sim::RequestState::Committed)
-    return what + " has no reply" + (request.written ? copies_of(frame, request) : Words()) + ". ";
+    return what + (request.read ? " has no result" : " is not acknowledged") +
+           (request.written ? copies_of(frame, request) : Words()) + ". ";
   if (request.read)
     return what + " returned " + request.value + (request.stale ? ", which is stale. " : ". ");
   return what + (request.has_failed ? " was rejected by the store. " : " is acknowledged. ");
@@ -109,6 +110,10 @@ Words candidates_of(const Frame& frame) {
 Words outcome_of(const Frame& frame) {
   constexpr std::size_t kMaxRequests = 3;
   Words words = state_of_cluster(frame) + candidates_of(frame);
+  if (const MemberView* leader = current_leader(frame);
+      leader != nullptr && leader->status.lead_transferee != raft::kNone)
+    words += server_name(frame, leader->id) + " is still transferring leadership to " +
+             server_name(frame, leader->status.lead_transferee) + ". ";
   const std::size_t count = frame.requests.size();
   for (std::size_t i = count - std::min(count, kMaxRequests); i < count; ++i) {
     const RequestView& request = frame.requests[i];

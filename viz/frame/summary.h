@@ -10,7 +10,7 @@ namespace raftarium::viz {
 // "S5 has crashed. S2 leads. A client is waiting."
 Words summary_of(const Frame& frame);
 
-// The same at the end of a story, with what has become of its last requests: "S2 leads. Write x=1 has no reply, and no
+// The same at the end of a story, with what has become of its last requests: "S2 leads. Write x=1 is not acknowledged, and no
 // log has it."
 Words outcome_of(const Frame& frame);
 

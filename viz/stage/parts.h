@@ -168,6 +168,7 @@ struct WaitingStack {
   Rect box{};     // empty if there is no room even for that
   Vec2 at{};
   bool has_cross = false;
+  bool is_mixed = false;  // its messages differ
   bool is_named = false;  // its label is so far from its link that it names a server
 };
 

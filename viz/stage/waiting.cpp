@@ -34,6 +34,13 @@ bool is_previewed(const Stage& stage, const WaitingStack& stack) {
   return (stack.client->is_reply ? move->reply : move->request) == stack.client->request;
 }
 
+bool are_alike(const raft::Message& a, const raft::Message& b) {
+  const auto gist = [](const raft::Message& m) {
+    return std::tuple(raft::apparent_type(m), m.term, m.index, m.reject, m.entries.size(), m.snapshot);
+  };
+  return gist(a) == gist(b);
+}
+
 void stack_server_messages(Stage& stage) {
   const sim::Command* move = previewed_move(stage);
   // Of the messages on one link, the one with the highest rank is shown. A heartbeat does not hide an entry,
@@ -54,6 +61,7 @@ void stack_server_messages(Stage& stage) {
     }
     WaitingStack* stack = &stage.stacks[*place];
     ++stack->count;
+    stack->is_mixed = stack->is_mixed || !are_alike(view.message, stack->message->message);
     if (rank(view) <= rank(*stack->message)) continue;
     stack->message = &view;
     stack->end = end_of_way(view, *route);
@@ -104,6 +112,7 @@ void stack_client_messages(Stage& stage) {
       continue;
     }
     ++stack->count;
+    stack->is_mixed = true;
     if (stage.kept.client_message == view) stack->client = &view;
   }
 }
@@ -144,7 +153,7 @@ void draw_stack(const Stage& stage, const WaitingStack& stack, bool is_chosen, b
   if (stack.count == 1) return;
   fill(ui.list(), box_around(count.center(), {count.w, 16 * stage.scale()}), ink(theme.text),
        8 * stage.scale());
-  draw_text(ui.list(), count_pen(stage), count.center(), digits(stack.count), Align::Center);
+  draw_text(ui.list(), count_pen(stage), count.center(), count_in_words(stack), Align::Center);
 }
 
 // Lines pass behind the room of a log. If that is empty, the gap would hide where a client's line comes from.
@@ -200,7 +209,7 @@ void settle_waiting(Stage& stage) {
   }
   stage.kept.stack_places.clear();
   for (WaitingStack& stack : stage.stacks) {
-    if (!stack.label.empty())
+    if (!stack.label.empty() || is_browsed(stage, stack))
       stage.kept.stack_places.push_back({stack.curve.at(0), stack.curve.at(1), stack.at, stack.is_named});
     stack.has_cross = stack.end < 1 && stage.placer.is_free(box_of_loss(stack));
     if (stack.has_cross) stage.placer.reserve(box_of_loss(stack));

@@ -27,6 +27,11 @@ float home_of(const WaitingStack& stack) {
 // 0, -1, 1, -2, 2 …
 int alternating(int step) { return step % 2 == 0 ? step / 2 : -(step + 1) / 2; }
 
+// Whether the user chooses among a few messages. Their labels then get more care, which a crowd has no time for.
+bool is_choosing(const Stage& stage) {
+  return stage.frame.waiting.is_by_hand && stage.stacks.size() <= kCrowd;
+}
+
 float distance_to_way(Vec2 point, const WaitingStack& stack) {
   const Passing<Vec2> points = stack.curve.points(0, stack.end);
   float nearest = std::numeric_limits<float>::max();
@@ -45,7 +50,7 @@ bool is_on_same_link(const WaitingStack& a, const WaitingStack& b) {
 
 // Whether a label there would be taken for that of another link, whose line runs through it.
 bool misleads(const Stage& stage, const WaitingStack& stack, const Rect& box) {
-  if (!stage.frame.waiting.is_by_hand || stage.stacks.size() > kCrowd) return false;
+  if (!is_choosing(stage)) return false;
   const float nearer = std::min(box.h / 2, distance_to_way(box.center(), stack) - 2);
   return nearer > 0 &&
          std::any_of(stage.stacks.begin(), stage.stacks.end(), [&](const WaitingStack& other) {
@@ -81,7 +86,7 @@ class StackPlacer {
     stack.label.clear();
   }
 
-  // Leaves it without a label if there is no room.
+  // If there is no room, it gets a dot, or is left to place_anywhere().
   void place_at_link(Length length) {
     const Words& longest = length == Length::Whole ? whole_ : length == Length::Bare ? bare_ : shortest_;
     const std::array<Words, 3> forms{longest, length == Length::Whole ? bare_ : longest, shortest_};
@@ -91,18 +96,18 @@ class StackPlacer {
          ++i) {
       if (stays(forms.at(i), last->at)) return;
     }
+    if (last != nullptr && !is_choosing(stage_) && is_browsed(stage_, stack_) && stays({}, last->at)) return;
     for (std::size_t i = 0; i < forms.size(); ++i) {
       if ((i == 0 || forms.at(i) != forms.at(i - 1)) && takes(forms.at(i), 0, usual_aside())) return;
     }
+    if (!is_choosing(stage_)) takes({}, 0, usual_aside());
   }
 
   // Far from its link, a label is harder to read than a dot, but the user has to choose among these messages.
   void place_anywhere() {
-    if (stage_.frame.waiting.is_by_hand && !is_crowded()) {
-      const StackPlace* last = last_place();
-      if (last != nullptr && last->is_named && stays(named_, last->at)) return;
-      if (takes(named_, 0, kFarAside) || takes(shortest_, usual_aside() + 1, kFarAside)) return;
-    }
+    const StackPlace* last = last_place();
+    if (last != nullptr && last->is_named && stays(named_, last->at)) return;
+    if (takes(named_, 0, kFarAside) || takes(shortest_, usual_aside() + 1, kFarAside)) return;
     takes({}, 0, usual_aside());
   }
 
@@ -128,8 +133,9 @@ class StackPlacer {
     const float count = width_of_count(stage_, stack_);
     return label.empty()
                ? Vec2{std::max(count, 12 * stage_.scale()), (count > 0 ? 16.0F : 12.0F) * stage_.scale()}
-               : Vec2{text_width(stack_pen(stage_), label) + 1.2F * stage_.font + count,
-                      1.8F * stage_.font};
+               : Vec2{
+                     text_width(stack_pen(stage_), label) + (count > 0 ? 0.9F : 1.2F) * stage_.font + count,
+                     1.8F * stage_.font};
   }
   bool is_named(const Words& label) const { return stack_.message != nullptr && label == named_; }
   bool fits(const Words& label, const Rect& box) const {
@@ -205,7 +211,7 @@ void place_stacks(Stage& stage, LabelPlacer& placer) {
     }
     // These come last, so that they take no other label's place at its link.
     for (WaitingStack& stack : stage.stacks) {
-      if (lacks_label(stack)) StackPlacer(stage, room, stack).place_anywhere();
+      if (stack.box.empty() && is_choosing(stage)) StackPlacer(stage, room, stack).place_anywhere();
     }
     return std::count_if(stage.stacks.begin(), stage.stacks.end(), lacks_label);
   };

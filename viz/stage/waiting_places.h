@@ -16,13 +16,23 @@ inline bool is_reply(const WaitingStack& stack) {
   return stack.client != nullptr ? stack.client->is_reply : raft::is_response(stack.message->message.type);
 }
 
+// Whether clicks are going through its messages.
+inline bool is_browsed(const Stage& stage, const WaitingStack& stack) {
+  return stack.count > 1 && stack.message != nullptr && stack.message->id == stage.selection.message;
+}
+
 inline Pen count_pen(const Stage& stage) {
   return stage.ui.semibold(type::kSmall * stage.scale(), stage.ui.theme().ground);
 }
 
+// "×2" for copies of one message, and "+1" if the label tells of only one of two.
+inline Words count_in_words(const WaitingStack& stack) {
+  return stack.is_mixed ? "+" + digits(stack.count - 1) : "×" + digits(stack.count);
+}
+
 inline float width_of_count(const Stage& stage, const WaitingStack& stack) {
   return stack.count > 1
-             ? std::max(16 * stage.scale(), text_width(count_pen(stage), digits(stack.count)) + 8)
+             ? std::max(16 * stage.scale(), text_width(count_pen(stage), count_in_words(stack)) + 6)
              : 0;
 }
 

@@ -529,6 +529,13 @@ constexpr Sentence kCore[] = {
        return !now.has(s.who()) && now.voters == s.words.lists.front() && now.voters.size() > 1 &&
               shares_newest(s) && (!is_counted(s) || ended(s, s.who()));
      }},
+    {"It appends a no-op, which tells the others that its removal is committed.",
+     [](const Said& s) {
+       const raft::Status before = status(s.before, s.line.node);
+       const raft::Status now = status(s.after, s.line.node);
+       return before.conf_state.has(s.line.node) && !now.conf_state.has(s.line.node) &&
+              now.last_index > before.last_index;
+     }},
     {"{S} is outside the configuration: {S} votes.",
      [](const Said& s) {
        const raft::ConfState now = status(s.after, s.who()).conf_state;

@@ -8,7 +8,7 @@
 
 #include "asker.h"
 #include "base/text.h"
-#include "free_player.h"
+#include "lecturer.h"
 #include "support/test.h"
 #include "viz/actions/acts.h"
 #include "viz/frame/message_words.h"
@@ -16,147 +16,6 @@
 
 namespace raftarium::viz {
 namespace {
-
-using raft::NodeId;
-
-constexpr std::array kBothDialects{"paper", "etcd"};
-
-// Has paused a healthy cluster. `ids[0]` leads.
-class Lecturer : public FreePlayer {
- public:
-  explicit Lecturer(const std::string& dialect, Vec2 size = {1280, 800}, int members = 5)
-      : FreePlayer(size, host_for(link_of_lecturer())) {
-    app().steer(cmd::ChangeSettings{base::text("dialect=", dialect, "\nmembers=", members)});
-    draw(3);
-    app().seek(2'000'000);
-    app().set_playing(false);
-    app().workbench().notices().dismiss();
-    finish_gliding();
-    for (std::size_t i = 0; i < frame().members.size(); ++i)
-      ids.emplace_back((leader().value() - 1 + i) % frame().members.size() + 1);
-    paused_us_ = frame().time_us;
-  }
-
-  const sim::World& world() { return app().workbench().timeline().world(); }
-  const MemberView& member(std::size_t who) const { return *find_member(frame(), ids.at(who)); }
-  // The committed entries of its log are in capitals: "X=1 x=2".
-  std::string log_of(std::size_t who) const {
-    std::string log;
-    for (const EntryView& entry : member(who).entries) {
-      if (entry.kind != EntryView::Kind::NoOp)
-        log += (log.empty() ? "" : " ") + (entry.committed ? "X" + entry.text.substr(1) : entry.text);
-    }
-    return log;
-  }
-
-  // Each of these is one move.
-  void at_server(std::size_t who, const std::string& offer) {
-    choose(base::text("member.", ids.at(who).value()), {"offer." + offer});
-  }
-  void in_menu(std::size_t who, const std::string& page, const std::string& row) {
-    choose(base::text("member.", ids.at(who).value()), {"offer.more", "menu." + page, "menu." + row});
-  }
-  void in_menu(std::size_t who, const std::string& row) {
-    choose(base::text("member.", ids.at(who).value()), {"offer.more", "menu." + row});
-  }
-  void deliver(std::size_t from, std::size_t to) { choose(stack(from, to), {"offer.message.deliver"}); }
-  void on_message(std::size_t from, std::size_t to, const std::string& row) {
-    choose(stack(from, to), {"offer.more", "menu.message." + row});
-  }
-  void delay(std::size_t from, std::size_t to) { on_message(from, to, "delay"); }
-  void at_client_message(const std::string& which, std::size_t who, const std::string& offer) {
-    choose(base::text("waiting.", which, '.', ids.at(who).value()), {"offer.message." + offer});
-  }
-  void cut(std::size_t from, std::size_t to) {
-    click(base::text("link.", ids.at(from).value(), '.', ids.at(to).value()), ImGuiMouseButton_Right);
-    choose("menu.link.cut", {});
-  }
-  void push(const std::string& button) {
-    choose(button, {});
-    for (int pictures = 0; app().workbench().chrome().delivers_all; ++pictures) {
-      REQUIRE(pictures < 400);
-      draw(1, kLongPictureS);
-      read_caption();
-    }
-    if (button == "deliver_all") app().workbench().notices().dismiss();
-    finish_gliding();
-  }
-
-  std::string stack(std::size_t from, std::size_t to) const {
-    return base::text("waiting.", ids.at(from).value(), '.', ids.at(to).value());
-  }
-  // "{1}" stands for the name of ids[1].
-  std::string with_names(std::string words) const {
-    for (std::size_t i = 0; i < ids.size(); ++i) {
-      for (std::size_t at = 0; (at = words.find(base::text('{', i, '}'))) != std::string::npos;)
-        words.replace(at, 3, base::text('S', ids[i].value()));
-    }
-    return words;
-  }
-  void expect_said(const std::string& words) const {
-    EXPECT_MESSAGE(said_.find(with_names(words)) != std::string::npos, "no caption says \"", words, "\":\n",
-                   said_);
-  }
-
-  // Somebody else watches the shared link to its end, and has seen every move on the way.
-  void finish(int max_moves, const std::string& outcome = "") {
-    if (std::getenv("RAFTARIUM_TRACE") != nullptr) std::printf("%s\n", said_.c_str());
-    EXPECT(moves_ <= max_moves);
-    EXPECT(frame().time_us == paused_us_);
-    EXPECT(frame().violations == 0);
-    EXPECT(said_.find("immediately") == std::string::npos);
-    app().steer(cmd::Share{});
-    draw(2);
-    const std::size_t actions = app().workbench().timeline().journal().size();
-    const std::uint64_t digest = frame().digest;
-    {
-      Screen viewer({1280, 800}, {}, Controls::AsStored);
-      REQUIRE(viewer.app().open_link(link_of_lecturer()).ok());
-      std::set<std::uint64_t> seen;
-      for (int pictures = 0; viewer.draw(1, kLongPictureS), viewer.view("playing") == "true"; ++pictures) {
-        REQUIRE(pictures < 2000);
-        if (viewer.frame().waiting.is_shown) seen.insert(viewer.frame().event);
-      }
-      seen.insert(viewer.frame().event);
-      EXPECT(viewer.frame().digest == digest);
-      EXPECT(seen.size() == actions);
-      const std::string& end = viewer.app().workbench().chrome().card->text.at(0).phrases.at(0).text;
-      EXPECT_MESSAGE(end.find(with_names(outcome)) != std::string::npos, end);
-    }
-    take_over();
-  }
-
-  std::vector<NodeId> ids;
-
- private:
-  static std::string& link_of_lecturer() {
-    static std::string link;
-    return link;
-  }
-  static Host host_for(std::string& link) {
-    Host host;
-    host.share = [&link](const std::string& shared) { link = shared; };
-    return host;
-  }
-  void choose(const std::string& thing, const std::vector<std::string>& buttons) {
-    click(thing);
-    for (const std::string& button : buttons) click(button);
-    finish_gliding();
-    ++moves_;
-    REQUIRE(view("playing") == "false");
-    REQUIRE((view("notice").empty() || view("notice").starts_with("All delivered.")));
-    read_caption();
-  }
-  void read_caption() {
-    const Caption caption = caption_for(frame(), decision_to_mark(frame()), false);
-    const std::string line = kept(caption.what + " " + caption.why) + "\n";
-    if (!said_.ends_with(line)) said_ += line;
-  }
-
-  std::int64_t paused_us_ = 0;
-  int moves_ = 0;
-  std::string said_;
-};
 
 // Five moves.
 void crash_with_one_copy(Lecturer& lecturer) {
@@ -209,7 +68,8 @@ TEST_SUITE("by hand") {
         lecturer.expect_said("{1} appends");
         lecturer.expect_said("{2} votes for {1}");
         lecturer.finish(
-            10, "write x=1 has no reply, but it is committed. The client's write x=2 is acknowledged.");
+            10,
+            "write x=1 is not acknowledged, but it is committed. The client's write x=2 is acknowledged.");
       }
     }
   }
@@ -227,7 +87,8 @@ TEST_SUITE("by hand") {
       lecturer.expect_said("{1} refuses");
       lecturer.expect_said("{1}'s log is overwritten");
       lecturer.finish(
-          10, "write x=1 has no reply. It is in 1 log, and not committed. It was overwritten on {1}.");
+          10,
+          "write x=1 is not acknowledged. It is in 1 log, and not committed. It was overwritten on {1}.");
     }
   }
 
@@ -310,7 +171,7 @@ TEST_SUITE("by hand") {
       EXPECT(lecturer.sentence_in("one_read." + id).starts_with("#2 ReadIndex: waits"));
       EXPECT_FALSE(lecturer.has("read_note." + id));
       lecturer.expect_said("answers from its own state, which is stale");
-      lecturer.finish(10, "read of x has no reply. The client's read of x returned no x, which is stale.");
+      lecturer.finish(10, "read of x has no result. The client's read of x returned no x, which is stale.");
     }
   }
 
@@ -373,90 +234,6 @@ TEST_SUITE("by hand") {
     EXPECT(lecturer.frame().digest == digest);
   }
 
-  TEST_CASE("beside a read and an election, a link with a message has a label, on a phone all but one") {
-    for (const char* dialect : kBothDialects) {
-      for (const Vec2 size : {Vec2{1366, 650}, {390, 664}}) {
-        for (std::size_t rival = 1; rival < 5; ++rival) {
-          CAPTURE(dialect);
-          CAPTURE(size.x);
-          CAPTURE(rival);
-          Lecturer lecturer(dialect, size);
-          const auto dots = [&] {
-            const std::vector<NotedText> texts = lecturer.written();
-            std::set<std::string> stacks;
-            for (const MessageView& view : lecturer.frame().messages) {
-              const std::string stack =
-                  base::text("waiting.", view.message.from.value(), '.', view.message.to.value());
-              if (view.waits && !is_routine(view) && lecturer.words_in(stack, texts).empty())
-                stacks.insert(stack);
-            }
-            return stacks.size();
-          };
-          lecturer.at_server(0, "propose");
-          lecturer.push("deliver_next");
-          lecturer.deliver(0, 1);
-          lecturer.at_server(0, "read");
-          lecturer.at_client_message("request", 0, "deliver");
-          EXPECT(dots() == 0);
-          lecturer.at_server(rival, "timeout");
-          EXPECT(dots() <= (size.x < 400 ? 1 : 0));
-          // The heartbeat before it has become stale, and waits too.
-          if (rival > 1)
-            EXPECT_FALSE(lecturer.sentence_in(lecturer.stack(0, rival)).starts_with("heartbeat"));
-        }
-      }
-    }
-  }
-
-  TEST_CASE("a stack offers its messages in turn, and the logs show what their sender knows") {
-    Lecturer lecturer("etcd");
-    for (int write = 0; write < 2; ++write) {
-      lecturer.at_server(0, "propose");
-      lecturer.push("deliver_next");
-    }
-    const std::string follower = base::text(lecturer.ids[2].value());
-    for (const char* label : {"x=1", "x=2", "x=1"}) {
-      lecturer.click(lecturer.stack(0, 2));
-      lecturer.finish_gliding();
-      EXPECT(lecturer.sentence_in(lecturer.stack(0, 2)).starts_with(label));
-      EXPECT(lecturer.sentence_in("match." + follower) == "1 ");
-      EXPECT(lecturer.sentence_in("next." + follower) == "4 ");
-    }
-  }
-
-  TEST_CASE("the pointer or the focus on Deliver the next marks the message that it will deliver") {
-    for (const char* dialect : kBothDialects) {
-      CAPTURE(dialect);
-      Lecturer lecturer(dialect);
-      lecturer.at_server(0, "heartbeat");
-      lecturer.at_server(0, "propose");
-      EXPECT_FALSE(lecturer.has("next_message"));
-      const auto expect_mark_at = [&](const std::string& stack) {
-        lecturer.draw(2);
-        REQUIRE(lecturer.has("next_message"));
-        EXPECT(lecturer.region("next_message").center() == lecturer.region(stack).center());
-      };
-      lecturer.move(lecturer.region("deliver_next").center());
-      expect_mark_at(base::text("waiting.request.", lecturer.ids[0].value()));
-      lecturer.push("deliver_next");
-      // The heartbeats are older than the entry, which stands in front of them otherwise.
-      for (int follower = 0; follower < 4; ++follower) {
-        const sim::Flight& next = lecturer.world().flights().at(lecturer.frame().waiting.next->message);
-        const std::string stack =
-            base::text("waiting.", next.message.from.value(), '.', next.message.to.value());
-        expect_mark_at(stack);
-        EXPECT_FALSE(lecturer.sentence_in(stack).starts_with("x=1"));
-        lecturer.push("deliver_next");
-      }
-      lecturer.move({0, 0});
-      lecturer.draw(2);
-      EXPECT_FALSE(lecturer.has("next_message"));
-      lecturer.app().ui().focus_on("deliver_next");
-      lecturer.draw(2);
-      EXPECT(lecturer.has("next_message"));
-    }
-  }
-
   TEST_CASE("a transfer whose TimeoutNow is lost is given up by hand, and writes go on") {
     for (const char* dialect : kBothDialects) {
       CAPTURE(dialect);
@@ -468,6 +245,37 @@ TEST_SUITE("by hand") {
       write_at(lecturer, 0);
       lecturer.finish(10, "{0} leads. The client's write x=1 is acknowledged.");
     }
+  }
+
+  TEST_CASE(
+      "a transfer to a follower that lags says when TimeoutNow is sent, and the replay that it is open") {
+    Lecturer lecturer("paper");
+    lecturer.at_server(0, "propose");
+    lecturer.push("deliver_next");
+    lecturer.app().act(
+        {.kind = sim::Command::Kind::Transfer, .node = lecturer.ids[0], .peer = lecturer.ids[1]});
+    lecturer.draw(3);
+    lecturer.deliver(0, 1);
+    lecturer.deliver(1, 0);
+    lecturer.expect_said("{0} sends TimeoutNow to {1}.");
+    lecturer.finish(10, "{0} is still transferring leadership to {1}.");
+  }
+
+  TEST_CASE("heartbeats that repeat an entry say so") {
+    Lecturer lecturer("paper");
+    lecturer.at_server(0, "propose");
+    lecturer.push("deliver_next");
+    lecturer.push("drop_all");
+    lecturer.at_server(0, "heartbeat");
+    lecturer.expect_said("{0} sends heartbeats. They also carry the entries");
+  }
+
+  TEST_CASE("a new leader does not know that an entry is committed, though the logs show it") {
+    Lecturer lecturer("paper");
+    write_at(lecturer, 0);
+    lecturer.at_server(0, "crash");
+    elect(lecturer, 1);
+    lecturer.expect_said("{1} does not know that entry 1 is committed.");
   }
 
   TEST_CASE("servers are removed and added while no time passes, the leader too") {
@@ -528,28 +336,6 @@ TEST_SUITE("by hand") {
     }
   }
 
-  TEST_CASE("a message that is held back is counted") {
-    Lecturer lecturer("paper");
-    lecturer.at_server(0, "propose");
-    lecturer.push("deliver_next");
-    lecturer.delay(0, 1);
-    lecturer.click("deliver_all");
-    while (lecturer.app().workbench().chrome().delivers_all) lecturer.draw(1, Screen::kLongPictureS);
-    EXPECT(lecturer.view("notice").starts_with("All delivered, except 1 held back."));
-    EXPECT(lecturer.sentence_in("waiting_count") == "1 held back ");
-  }
-
-  TEST_CASE("a message that will be lost hides none that will arrive") {
-    Lecturer lecturer("paper");
-    lecturer.at_server(1, "isolate");
-    lecturer.at_server(1, "timeout");
-    lecturer.push("try.undo_split");
-    lecturer.at_server(0, "heartbeat");
-    lecturer.deliver(0, 1);
-    lecturer.deliver(1, 0);
-    lecturer.expect_said("{0} steps down: a message from {1} has term");
-  }
-
   TEST_CASE("captions say where etcd's rules differ from what a reader of the paper expects") {
     for (const bool has_check_quorum : {false, true}) {
       Lecturer lecturer(
@@ -572,39 +358,8 @@ TEST_SUITE("by hand") {
     lecturer.deliver(0, 1);
     lecturer.deliver(1, 0);
     lecturer.expect_said("3 of 5 servers. As in etcd, the change counts only after its commit.");
-  }
-
-  TEST_CASE("on a phone, no label stands on the line of another link") {
-    for (const char* dialect : kBothDialects) {
-      for (int writes = 1; writes <= 3; ++writes) {
-        CAPTURE(dialect);
-        CAPTURE(writes);
-        Lecturer lecturer(dialect, {390, 664});
-        for (int i = 0; i < writes; ++i) {
-          lecturer.at_server(0, "propose");
-          lecturer.at_client_message("request", 0, "deliver");
-        }
-        const auto server = [&](std::size_t who) {
-          return lecturer.region(base::text("member.", lecturer.ids[who].value())).center();
-        };
-        for (std::size_t to = 1; to < 5; ++to) {
-          const Vec2 label = lecturer.region(lecturer.stack(0, to)).center();
-          if (lecturer.sentence_in(lecturer.stack(0, to)).contains("→")) continue;  // it names its receiver
-          const float own = distance_to_segment(label, server(0), server(to));
-          for (std::size_t other = 1; other < 5; ++other)
-            EXPECT(distance_to_segment(label, server(0), server(other)) >= std::min(8.0F, own - 4));
-        }
-      }
-    }
-  }
-
-  TEST_CASE("on a phone, Undo stays under the finger") {
-    Lecturer lecturer("paper", {390, 664});
-    for (int i = 0; i < 2; ++i) lecturer.at_server(0, "propose");
-    const Vec2 undo = lecturer.region("transport.undo").center();
-    lecturer.click("transport.undo");
-    REQUIRE(lecturer.has("transport.redo"));
-    EXPECT(lecturer.region("transport.undo").center() == undo);
+    lecturer.push("deliver_all");
+    lecturer.expect_said("It appends a no-op, which tells the others that its removal is committed.");
   }
 
   TEST_CASE("the timeline steps through the moves of one instant, and a video has time for each") {
@@ -751,15 +506,6 @@ TEST_SUITE("by hand") {
                          .is_retry);
       }
     }
-  }
-
-  TEST_CASE("on a phone, a menu hides the notice from before it") {
-    Lecturer lecturer("paper", {390, 664});
-    lecturer.app().workbench().say("All delivered.", false);
-    lecturer.draw(2);
-    REQUIRE(lecturer.has("notice"));
-    lecturer.click("more");
-    EXPECT_FALSE(lecturer.has("notice"));
   }
 
   TEST_CASE("a restart says which vote the server remembers") {

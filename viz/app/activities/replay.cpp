@@ -17,6 +17,8 @@ std::string title_from_actions(const lab::Timeline& run) {
   std::string title;
   for (const lab::JournalItem& item : run.journal()) {
     if (item.step >= run.world().steps()) break;
+    // Nearly every run by hand has deliveries, so they say nothing about this one.
+    if (item.command.kind == sim::Command::Kind::Deliver && &item != &run.journal().front()) continue;
     // The number of a message tells the reader nothing.
     const std::string words = item.command.message != 0
                                   ? std::string(lab::action_name(item.command.kind))

@@ -90,6 +90,11 @@ bool grants_despite_leader(const ReplayedStep& step, const raft::Decision& vote,
          (leader == mark.server || step.before.network().connected(leader, mark.server));
 }
 
+bool is_committed_already(const ReplayedStep& step, const raft::Decision& commit) {
+  const auto entry = entry_in(step.after, commit.node, index_in(commit, 0));
+  return entry && step.after.checkers().committed_term(entry->index) == entry->term;
+}
+
 // A duplicate, or a message that a longer one has overtaken.
 bool has_entries_already(const ReplayedStep& step, const raft::Decision& consistency) {
   return consistency.taken && step.message != nullptr && !step.message->entries.empty() &&
@@ -186,6 +191,10 @@ void refine(const ReplayedStep& step, const raft::Decision& decision, const Deci
       if (index_in(decision, 1).is_zero())
         one = {"{n} gets {p}'s reply.", "{p} has confirmed no entry yet."};
       break;
+    case raft::Rule::SendHeartbeats:
+      if (step.find(raft::Rule::SendEntries) != nullptr)
+        one.why = "They also carry the entries that a follower has not confirmed.";
+      break;
     case raft::Rule::AppendOutdated:
       one.tag = "appends nothing";
       break;
@@ -205,6 +214,13 @@ void refine(const ReplayedStep& step, const raft::Decision& decision, const Deci
                "The entry has enough copies, but is of term {1}, and the current term is {2}.",
                {},
                "old term: no commit"};
+      if (!decision.taken && !decision.holds[0] && decision.holds[1] &&
+          is_committed_already(step, decision))
+        one = {
+            "{n} does not know that entry {0} is committed.",
+            "An earlier leader has committed it. Copies alone prove nothing for an entry of an old term.",
+            {},
+            "old term: cannot tell"};
       // The paper counts the new voters already (§6).
       if (decision.holds[0] && is_membership_change(step, decision))
         one.why += " As in etcd, the change counts only after its commit.";
@@ -344,6 +360,13 @@ void add_event_sentences(const ReplayedStep& step, const DecisionMark& mark,
       if (event.kind == Kind::Raft && event.raft.kind == row.kind && (all.empty() || !row.only_if_alone))
         all.push_back({{who + row.what, reason_of_refusal(event.raft.refusal), {}, row.tag}, kDecisive});
     }
+    if (event.kind == Kind::Sent && event.apparent_type() == raft::MessageType::MsgTimeoutNow &&
+        mark.message && step.find(raft::Rule::LeaderRemoved) == nullptr)
+      all.push_back({{base::text(who, " sends TimeoutNow to ", step.after.name(event.peer), '.'),
+                      "That server has the whole log now, and is told to start an election.",
+                      {},
+                      "hands over"},
+                     kDecisive});
     const bool is_received = mark.message && mark.message->type == raft::MessageType::MsgSnap;
     if (event.kind == Kind::SnapshotMade && !is_received)
       all.push_back({{base::text(who, " takes a snapshot through entry ", event.message_index, '.'),

@@ -171,10 +171,16 @@ Line about_configuration(const sim::World& world, const Memory& memory, const ra
     if (Line own_view = about_own_view(world, newest, e.node)) return own_view;
   }
   if (differs) return about_other_configuration(world, e.node, *newest, is_earlier);
-  if (!now.has(e.node))
+  if (!now.has(e.node)) {
+    const bool stays =
+        std::any_of(world.events().begin(), world.events().end(), [&](const sim::Event& one) {
+          return one.kind == sim::Event::Kind::Raft && one.node == e.node &&
+                 one.raft.kind == RaftKind::LeaderLeaves;
+        });
     return Told{text(world.name(e.node), " is outside the configuration: ", names(world, now.voters),
                      now.voters.size() == 1 ? " votes." : " vote."),
-                ""};
+                stays ? "It appends a no-op, which tells the others that its removal is committed." : ""};
+  }
   const std::string learners =
       now.learners.empty()
           ? std::string()
