@@ -147,13 +147,14 @@ void draw_stack(const Stage& stage, const WaitingStack& stack, bool is_chosen, b
           is_chosen ? 3.0F : 1.5F);
   Rect rest = stack.box;
   if (stack.count > 1 && !stack.label.empty()) rest.cut_right(4);
-  const Rect count = rest.cut_right(width_of_count(stage, stack));
+  const Rect count = rest.cut_right(width_of_count(stage, stack, stack.label));
   draw_text(ui.list(), stack_pen(stage, stack.end < 1 ? theme.muted : theme.text), rest.center(),
             stack.label, Align::Center);
   if (stack.count == 1) return;
   fill(ui.list(), box_around(count.center(), {count.w, 16 * stage.scale()}), ink(theme.text),
        8 * stage.scale());
-  draw_text(ui.list(), count_pen(stage), count.center(), count_in_words(stack), Align::Center);
+  draw_text(ui.list(), count_pen(stage), count.center(), count_in_words(stage, stack, stack.label),
+            Align::Center);
 }
 
 // Lines pass behind the room of a log. If that is empty, the gap would hide where a client's line comes from.
@@ -209,7 +210,7 @@ void settle_waiting(Stage& stage) {
   }
   stage.kept.stack_places.clear();
   for (WaitingStack& stack : stage.stacks) {
-    if (!stack.label.empty() || is_browsed(stage, stack))
+    if (!stack.label.empty())
       stage.kept.stack_places.push_back({stack.curve.at(0), stack.curve.at(1), stack.at, stack.is_named});
     stack.has_cross = stack.end < 1 && stage.placer.is_free(box_of_loss(stack));
     if (stack.has_cross) stage.placer.reserve(box_of_loss(stack));

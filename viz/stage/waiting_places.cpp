@@ -9,7 +9,6 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::size_t kCrowd = 16;  // more stacks than this cannot all have a label
 // How many places beside its link a label tries. They alternate between the sides, half its height apart.
 constexpr int kNearAside = 4;
 constexpr int kFarAside = 16;
@@ -26,11 +25,6 @@ float home_of(const WaitingStack& stack) {
 
 // 0, -1, 1, -2, 2 …
 int alternating(int step) { return step % 2 == 0 ? step / 2 : -(step + 1) / 2; }
-
-// Whether the user chooses among a few messages. Their labels then get more care, which a crowd has no time for.
-bool is_choosing(const Stage& stage) {
-  return stage.frame.waiting.is_by_hand && stage.stacks.size() <= kCrowd;
-}
 
 float distance_to_way(Vec2 point, const WaitingStack& stack) {
   const Passing<Vec2> points = stack.curve.points(0, stack.end);
@@ -96,7 +90,6 @@ class StackPlacer {
          ++i) {
       if (stays(forms.at(i), last->at)) return;
     }
-    if (last != nullptr && !is_choosing(stage_) && is_browsed(stage_, stack_) && stays({}, last->at)) return;
     for (std::size_t i = 0; i < forms.size(); ++i) {
       if ((i == 0 || forms.at(i) != forms.at(i - 1)) && takes(forms.at(i), 0, usual_aside())) return;
     }
@@ -130,12 +123,12 @@ class StackPlacer {
     return nullptr;
   }
   Vec2 size_of(const Words& label) const {
-    const float count = width_of_count(stage_, stack_);
+    const float count = width_of_count(stage_, stack_, label);
+    const float padding = count > 0 && is_choosing(stage_) ? 0.8F : 1.2F;  // that count is wider
     return label.empty()
                ? Vec2{std::max(count, 12 * stage_.scale()), (count > 0 ? 16.0F : 12.0F) * stage_.scale()}
-               : Vec2{
-                     text_width(stack_pen(stage_), label) + (count > 0 ? 0.9F : 1.2F) * stage_.font + count,
-                     1.8F * stage_.font};
+               : Vec2{text_width(stack_pen(stage_), label) + padding * stage_.font + count,
+                      1.8F * stage_.font};
   }
   bool is_named(const Words& label) const { return stack_.message != nullptr && label == named_; }
   bool fits(const Words& label, const Rect& box) const {
@@ -204,14 +197,14 @@ void place_stacks(Stage& stage, LabelPlacer& placer) {
   const auto place_all = [&](LabelPlacer& room, Length length) {
     for (const WaitingStack& stack : stage.stacks) {
       if (!lacks_label(stack)) room.reserve(stack.box);
-      if (stack.end < 1 && stage.stacks.size() <= kCrowd) room.reserve(box_of_loss(stack));
+      if (stack.end < 1 && is_choosing(stage)) room.reserve(box_of_loss(stack));
     }
     for (WaitingStack& stack : stage.stacks) {
       if (lacks_label(stack)) StackPlacer(stage, room, stack).place_at_link(length);
     }
     // These come last, so that they take no other label's place at its link.
     for (WaitingStack& stack : stage.stacks) {
-      if (stack.box.empty() && is_choosing(stage)) StackPlacer(stage, room, stack).place_anywhere();
+      if (lacks_label(stack) && is_choosing(stage)) StackPlacer(stage, room, stack).place_anywhere();
     }
     return std::count_if(stage.stacks.begin(), stage.stacks.end(), lacks_label);
   };
