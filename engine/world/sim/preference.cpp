@@ -34,9 +34,7 @@ void World::on_prefer() {
   const std::optional<raft::Index> earlier = std::exchange(commit_at_last_prefer_, std::nullopt);
   const NodeId leads = ready_leader();
   // An operation may have moved leadership away on purpose.
-  if (leads == raft::kNone || !operations_[kMembershipQueue].empty() ||
-      !operations_[kSettingsQueue].empty())
-    return;
+  if (leads == raft::kNone || is_operator_busy()) return;
   const raft::Index commit = member(leads).node().commit();
   commit_at_last_prefer_ = commit;
   const NodeId best = preferred_heir(leads, std::min(commit, earlier.value_or(commit)));

@@ -96,10 +96,9 @@ void draw_move_buttons(const DockRoom& room, Rect row) {
     if (!waiting.next && (waiting.has_operator || !waiting.retries.empty()) &&
         &one == &kMoveButtons.back()) {
       const Offer offer = waiting.has_operator ? operator_offer() : retry_offer(waiting.retries.back());
-      if (ui.button(
-              Rect{at.x, at.y, std::min(at.w + row.w, std::max(at.w, ui.button_width(offer.label))), at.h},
-              {offer.name, offer.label, offer.tooltip, ""}))
-        commands.act(offer.command);
+      const Rect wide{at.x, at.y, std::max(at.w, std::min(ui.button_width(offer.label), at.w + row.w)),
+                      at.h};
+      if (ui.button(wide, {offer.name, offer.label, offer.tooltip, ""})) commands.act(offer.command);
       return;
     }
     if (chrome.delivers_all && &one == &kMoveButtons[1]) label = "Stop";
