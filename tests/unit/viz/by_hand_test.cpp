@@ -281,8 +281,8 @@ TEST_SUITE("by hand") {
   TEST_CASE("servers are removed and added while no time passes, the leader too") {
     using Kind = sim::Command::Kind;
     for (const char* dialect : kBothDialects) {
-      for (const auto& [kind, who] :
-           {std::pair(Kind::RemoveServer, 0), {Kind::RemoveServer, 1}, {Kind::AddServer, -1}}) {
+      for (const int who : {0, 1, -1}) {  // the last one is new
+        const Kind kind = who < 0 ? Kind::AddServer : Kind::RemoveServer;
         CAPTURE(dialect);
         CAPTURE(who);
         Lecturer lecturer(dialect);
@@ -334,6 +334,17 @@ TEST_SUITE("by hand") {
       EXPECT(lecturer.log_of(1) == "x=1 x=2");
       lecturer.expect_said("It keeps its later entries");
     }
+  }
+
+  TEST_CASE("a follower that keeps a conflicting entry is not said to have the leader's") {
+    Lecturer lecturer("paper\nbugs=conflict_kept");
+    crash_with_one_copy(lecturer);
+    elect(lecturer, 2);
+    lecturer.at_server(2, "propose");
+    lecturer.at_client_message("request", 2, "deliver");
+    lecturer.deliver(2, 1);
+    REQUIRE(lecturer.log_of(1) == "x=1");
+    lecturer.expect_unsaid("{1} has this entry already");
   }
 
   TEST_CASE("captions say where etcd's rules differ from what a reader of the paper expects") {

@@ -90,6 +90,9 @@ class Lecturer : public FreePlayer {
     }
     return words;
   }
+  void expect_unsaid(const std::string& words) const {
+    EXPECT_MESSAGE(said_.find(with_names(words)) == std::string::npos, said_);
+  }
   void expect_said(const std::string& words) const {
     EXPECT_MESSAGE(said_.find(with_names(words)) != std::string::npos, "no caption says \"", words, "\":\n",
                    said_);

@@ -26,7 +26,7 @@ inline raft::Index index_in(const raft::Decision& decision, std::size_t value) {
 // Returns nullopt if the log has no such entry, or has compacted it.
 std::optional<raft::Entry> entry_in(const sim::World& world, raft::NodeId server, raft::Index index);
 
-// Whether the entry that a leader has appended by Rule::ClientWrite is a membership change.
+// Whether the entry that a leader appends by Rule::ClientWrite, or counts by Rule::Commit, is a membership change.
 inline bool is_membership_change(const ReplayedStep& step, const raft::Decision& decision) {
   if (decision.rule != raft::Rule::ClientWrite && decision.rule != raft::Rule::Commit) return false;
   const auto entry = entry_in(step.after, decision.node, index_in(decision, 0));

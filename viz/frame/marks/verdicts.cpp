@@ -95,10 +95,16 @@ bool is_committed_already(const ReplayedStep& step, const raft::Decision& commit
   return entry && step.after.checkers().committed_term(entry->index) == entry->term;
 }
 
-// A duplicate, or a message that a longer one has overtaken.
+// A duplicate, or a message that a longer one has overtaken. With a bug, a follower may also ignore other entries.
 bool has_entries_already(const ReplayedStep& step, const raft::Decision& consistency) {
-  return consistency.taken && step.message != nullptr && !step.message->entries.empty() &&
-         step.find(raft::Rule::AppendNew) == nullptr && step.find(raft::Rule::AppendConflict) == nullptr;
+  if (!consistency.taken || step.message == nullptr || step.message->entries.empty() ||
+      step.find(raft::Rule::AppendNew) != nullptr || step.find(raft::Rule::AppendConflict) != nullptr)
+    return false;
+  return std::all_of(step.message->entries.begin(), step.message->entries.end(),
+                     [&](const raft::Entry& sent) {
+                       const auto own = entry_in(step.after, consistency.node, sent.index);
+                       return own && own->term == sent.term;
+                     });
 }
 
 DecisionMark::Sentence sentence_of_known_entries(const ReplayedStep& step, raft::NodeId follower) {
