@@ -160,9 +160,8 @@ struct StageView {
   bool cutting = false;        // the next number key cuts the selected member off from that member
   bool arranging = false;      // the arrow keys move the selected member
   bool is_aiming = false;      // the pointer is after a message, so time slows down
-  bool previews_next =
-      false;   // asks the next picture to mark the message that "Deliver the next" would deliver
-  Vec2 nudge;  // steps by which the next picture moves it
+  bool previews_next = false;  // the next picture marks the message for "Deliver the next"
+  Vec2 nudge;                  // steps by which the next picture moves it
 
   // Enlarges around the middle. 0 shows the whole stage again.
   void enlarge(float times) {

@@ -63,7 +63,7 @@ float distance_to_segment(Vec2 p, Vec2 a, Vec2 b) {
   return length(p - mix(a, b, t));
 }
 
-float distance_to(Vec2 p, const Polyline& line) {
+float distance_to(Vec2 p, std::span<const Vec2> line) {
   float best = 1e9F;
   for (std::size_t i = 1; i < line.size(); ++i) {
     best = std::min(best, distance_to_segment(p, line[i - 1], line[i]));

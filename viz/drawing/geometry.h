@@ -3,6 +3,7 @@
 // Units are the interface's own pixels (CSS pixels in the page); y grows downwards.
 
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -84,7 +85,7 @@ struct Curve {
 };
 
 float distance_to_segment(Vec2 p, Vec2 a, Vec2 b);
-float distance_to(Vec2 p, const Polyline& line);
+float distance_to(Vec2 p, std::span<const Vec2> line);
 float distance_to(Vec2 p, const Rect& area);  // 0 inside
 bool segments_cross(Vec2 a, Vec2 b, Vec2 c, Vec2 d);
 int crossings(const Polyline& line, Vec2 a, Vec2 b);

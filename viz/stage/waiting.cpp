@@ -11,6 +11,7 @@
 
 #include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
+#include "viz/frame/waiting.h"
 #include "viz/stage/parts.h"
 #include "viz/stage/waiting_places.h"
 
@@ -31,7 +32,7 @@ bool is_previewed(const Stage& stage, const WaitingStack& stack) {
   const sim::Command* move = previewed_move(stage);
   if (move == nullptr) return false;
   if (stack.message != nullptr) return move->message == stack.message->id;
-  return (stack.client->is_reply ? move->reply : move->request) == stack.client->request;
+  return *move == move_for(sim::Command::Kind::Deliver, *stack.client);
 }
 
 bool are_alike(const raft::Message& a, const raft::Message& b) {

@@ -1,6 +1,5 @@
 #include "viz/stage/waiting_places.h"
 
-#include <limits>
 #include <utility>
 
 #include "viz/frame/find.h"
@@ -27,11 +26,7 @@ float home_of(const WaitingStack& stack) {
 int alternating(int step) { return step % 2 == 0 ? step / 2 : -(step + 1) / 2; }
 
 float distance_to_way(Vec2 point, const WaitingStack& stack) {
-  const Passing<Vec2> points = stack.curve.points(0, stack.end);
-  float nearest = std::numeric_limits<float>::max();
-  for (std::size_t i = 1; i < points.size(); ++i)
-    nearest = std::min(nearest, distance_to_segment(point, points[i - 1], points[i]));
-  return nearest;
+  return distance_to(point, stack.curve.points(0, stack.end));
 }
 
 bool is_on_same_link(const WaitingStack& a, const WaitingStack& b) {
