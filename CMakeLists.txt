@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 4.4)
 # The only place of the version: the launcher and web/scripts/assemble.mjs read it from this line.
-project(Raftarium VERSION 0.11.0 DESCRIPTION "A Raft laboratory" LANGUAGES CXX)
+project(Raftarium VERSION 0.12.0 DESCRIPTION "A Raft laboratory" LANGUAGES CXX)
 
 # Other projects (add_subdirectory, FetchContent) get only the library.
 option(RAFTARIUM_LAB "Build the laboratory too, and not only the library" ${PROJECT_IS_TOP_LEVEL})
