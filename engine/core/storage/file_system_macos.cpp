@@ -23,13 +23,8 @@ int fail_with(int error) {
 
 }  // namespace
 
-// fsync() leaves the data in the drive's cache, so it is only for file systems without F_FULLFSYNC. It must not follow
-// any other error: it could succeed although the data is lost.
-int sync_data(int file) {
-  if (::fcntl(file, F_FULLFSYNC) != -1) return 0;
-  if (!is_unsupported(errno)) return -1;
-  return ::fsync(file) == 0 ? 0 : fail_with(errno);
-}
+// fsync() leaves the data in the drive's cache, so it is no substitute.
+int sync_data(int file) { return ::fcntl(file, F_FULLFSYNC) != -1 ? 0 : fail_with(errno); }
 
 int sync_directory(int directory) { return sync_data(directory); }
 

@@ -41,14 +41,16 @@ base::Result<int> open_directory_fd(const std::string& directory) {
   return fd;
 }
 
-// Some file systems cannot sync directories (shared folders of virtual machines, some FUSE file systems). These
-// errors say so, and do not mean that the disk has failed.
-bool cannot_sync_directories(int error) { return error == EINVAL || error == EOPNOTSUPP; }
+// Some file systems cannot sync directories (shared folders of virtual machines, some FUSE file systems), or on macOS
+// cannot flush the drive's cache. These errors say so, and do not mean that the disk has failed.
+bool is_unsupported_sync(int error) { return error == EINVAL || error == EOPNOTSUPP; }
 
-std::string warning_about(const std::string& directory) {
-  return directory +
-         ": this file system cannot sync directories; "
-         "after a power failure, new or renamed files may be missing";
+std::string warning_about(const std::string& path) {
+  return path + ": this file system cannot make changes durable, so a power failure can lose them";
+}
+
+base::Error refusal_of(const std::string& path) {
+  return {warning_about(path) + "; use a folder on a local disk"};
 }
 
 std::string parent_of(std::string directory) {
@@ -68,7 +70,7 @@ base::Status sync_names(const std::string& directory, bool ours, std::string& wa
   const int error = sync_without_signals([fd] { return file_system::sync_directory(fd); }) == 0 ? 0 : errno;
   ::close(fd);
   if (error == 0) return {};
-  if (!cannot_sync_directories(error))
+  if (!is_unsupported_sync(error))
     return disk_error(DiskOp::SyncDirectory, directory, std::system_category().message(error));
   warning = warning_about(directory);
   return {};
@@ -91,23 +93,29 @@ base::Status make_directory(const std::string& directory, mode_t mode, std::stri
 
 }  // namespace
 
-base::Result<std::unique_ptr<PosixDisk>> PosixDisk::open_existing(const std::string& directory) {
+base::Result<std::unique_ptr<PosixDisk>> PosixDisk::open_existing(const std::string& directory,
+                                                                  Syncs syncs) {
   const auto fd = open_directory_fd(directory);
   if (!fd) return fd.error();
-  return std::unique_ptr<PosixDisk>(new PosixDisk(directory, *fd));
+  return std::unique_ptr<PosixDisk>(new PosixDisk(directory, *fd, syncs));
 }
 
-base::Result<std::unique_ptr<PosixDisk>> PosixDisk::open_directory(const std::string& directory) {
+base::Result<std::unique_ptr<PosixDisk>> PosixDisk::open_directory(const std::string& directory,
+                                                                   Syncs syncs) {
   std::string warning;
   if (auto status = make_directory(directory, kDirectoryMode, warning); !status) return status.error();
-  auto disk = open_existing(directory);
-  if (disk) (*disk)->warning_ = std::move(warning);
+  auto disk = open_existing(directory, syncs);
+  if (!disk) return disk;
+  // Finds out now, before anything is written.
+  if (auto status = (*disk)->sync_directory(); !status) return status.error();
+  if (!warning.empty()) (*disk)->warning_ = std::move(warning);
   return disk;
 }
 
-PosixDisk::PosixDisk(std::string directory, int fd)
+PosixDisk::PosixDisk(std::string directory, int fd, Syncs syncs)
     : directory_(std::move(directory)),
       directory_fd_(fd),
+      is_strict_(syncs == Syncs::Strict),
       prepares_(file_system::overwrites_in_place(fd)) {}
 
 PosixDisk::~PosixDisk() {
@@ -257,7 +265,10 @@ base::Status PosixDisk::sync(File file) {
   if (!unsynced_.contains(file)) {
     syncing_.insert(file);
     guard.unlock();
-    const int result = sync_without_signals([&] { return file_system::sync_data(fd_of(file)); });
+    int result = sync_without_signals([&] { return file_system::sync_data(fd_of(file)); });
+    // After any other error, a second sync could succeed although the data is lost.
+    if (result != 0 && errno == EOPNOTSUPP && !is_strict_)
+      result = sync_without_signals([&] { return ::fsync(fd_of(file)); });
     why = errno;
     guard.lock();
     syncing_.erase(file);
@@ -266,6 +277,7 @@ base::Status PosixDisk::sync(File file) {
     unsynced_.insert(file);
   }
   guard.unlock();
+  if (why == EOPNOTSUPP) return refusal_of(directory_);
   errno = why;
   return file_error(DiskOp::Sync, file);
 }
@@ -285,7 +297,9 @@ base::Status PosixDisk::remove(const std::string& name) {
 
 base::Status PosixDisk::sync_directory() {
   if (sync_without_signals([&] { return file_system::sync_directory(directory_fd_); }) == 0) return {};
-  if (!cannot_sync_directories(errno)) return error(DiskOp::SyncDirectory, {});
+  if (!is_unsupported_sync(errno)) return error(DiskOp::SyncDirectory, {});
+  if (is_strict_) return refusal_of(directory_);
+  static_cast<void>(::fsync(directory_fd_));
   const std::lock_guard guard(syncs_mutex_);
   warning_ = warning_about(directory_);
   return {};

@@ -17,11 +17,17 @@ namespace raftarium::storage {
 
 class PosixDisk : public Disk {
  public:
+  // What to do on a file system that cannot flush the drive's cache, or cannot sync directories, such as some network
+  // and shared folders. With Strict, the sync fails. With BestEffort, a power failure can lose acknowledged writes.
+  enum class Syncs : std::uint8_t { Strict, BestEffort };
+
   // Opens `directory`. If it is missing, creates it with mode 0700, together with missing parents, and makes their
   // names durable.
-  static base::Result<std::unique_ptr<PosixDisk>> open_directory(const std::string& directory);
+  static base::Result<std::unique_ptr<PosixDisk>> open_directory(const std::string& directory,
+                                                                 Syncs syncs = Syncs::Strict);
   // Same, but never creates anything. For tools that only read.
-  static base::Result<std::unique_ptr<PosixDisk>> open_existing(const std::string& directory);
+  static base::Result<std::unique_ptr<PosixDisk>> open_existing(const std::string& directory,
+                                                                Syncs syncs = Syncs::Strict);
 
   PosixDisk(const PosixDisk&) = delete;
   PosixDisk& operator=(const PosixDisk&) = delete;
@@ -55,7 +61,7 @@ class PosixDisk : public Disk {
   std::uint64_t syncs() const { return syncs_; }
 
  private:
-  PosixDisk(std::string directory, int fd);
+  PosixDisk(std::string directory, int fd, Syncs syncs);
   base::Result<File> open_at(DiskOp op, const std::string& name, int flags);
   base::Error error(DiskOp op, std::string_view name) const;  // describes errno
   void note_room(bool ok) { is_full_ = !ok && (errno == ENOSPC || errno == EDQUOT); }
@@ -65,6 +71,7 @@ class PosixDisk : public Disk {
   std::string directory_;
   std::string warning_;
   int directory_fd_;
+  bool is_strict_;
   int lock_fd_ = -1;
   bool is_full_ = false;
   bool prepares_;                        // whether to write zeros after small writes

@@ -23,6 +23,8 @@ using base::listed;
 using Json = nlohmann::json;
 
 constexpr const char* kFile = "acknowledged.ndjson";
+// A simulation can be played again, so a warning is enough.
+constexpr auto kSyncs = storage::PosixDisk::Syncs::BestEffort;
 
 bool has(const std::vector<std::string>& names, const std::string& name) {
   return std::binary_search(names.begin(), names.end(), name);
@@ -87,8 +89,8 @@ base::Result<DataDirectory> DataDirectory::open(const std::string& path, bool re
   if (resume && !std::filesystem::exists(root, error)) {
     return base::Error{path + ": expected a cluster to resume, found none"};
   }
-  auto disk = resume ? storage::PosixDisk::open_existing(root.string())
-                     : storage::PosixDisk::open_directory(root.string());
+  auto disk = resume ? storage::PosixDisk::open_existing(root.string(), kSyncs)
+                     : storage::PosixDisk::open_directory(root.string(), kSyncs);
   if (!disk) return disk.error();
   // Check before locking, to leave no lock file in a foreign directory, and again once no other process can change
   // it.
@@ -228,7 +230,7 @@ sim::RealDisks DataDirectory::disks() const {
   disks.run = run_;
   disks.open = [path =
                     root_->directory()](raft::NodeId node) -> base::Result<std::unique_ptr<storage::Disk>> {
-    auto disk = storage::PosixDisk::open_directory(path + '/' + sim::name(node));
+    auto disk = storage::PosixDisk::open_directory(path + '/' + sim::name(node), kSyncs);
     if (!disk) return disk.error();
     return std::unique_ptr<storage::Disk>(std::move(*disk));
   };

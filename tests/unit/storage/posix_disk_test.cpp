@@ -168,18 +168,22 @@ TEST_CASE("a pipe instead of a file is refused without waiting") {
          "open " + (directory.at("d/00000001.wal")) + ": not a regular file");
 }
 
-TEST_CASE("a file system that cannot sync directories is named in a warning, not refused") {
+TEST_CASE("a file system that cannot sync directories is refused, unless the program accepts that") {
   // /proc cannot sync directories, like shared folders of virtual machines. The warning shows that the name of an
   // existing directory is synced too, because its creator may have been killed before doing so.
   if (::access("/proc/sys", F_OK) != 0) {
     raftarium::test::skip("this system has no /proc");
     return;
   }
-  const auto disk = PosixDisk::open_directory("/proc/sys");
+  const std::string refusal = "/proc/sys: this file system cannot make changes durable, ";
+  EXPECT(PosixDisk::open_directory("/proc/sys").error().message.starts_with(refusal));
+  EXPECT(
+      PosixDisk::open_existing("/proc/sys").value()->sync_directory().error().message.starts_with(refusal));
+  const auto disk = PosixDisk::open_directory("/proc/sys", PosixDisk::Syncs::BestEffort);
   REQUIRE(disk.ok());
-  EXPECT((*disk)->warning().find("/proc: this file system cannot sync directories; ") == 0);
+  EXPECT((*disk)->warning().find("/proc: this file system cannot make changes durable, ") == 0);
   EXPECT((*disk)->sync_directory().ok());
-  EXPECT((*disk)->warning().find("/proc/sys: this file system cannot sync directories; ") == 0);
+  EXPECT((*disk)->warning().starts_with(refusal));
 
   const raftarium::test::Folder directory;
   const auto sound = PosixDisk::open_directory(directory.at("d"));
