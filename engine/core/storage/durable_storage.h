@@ -66,12 +66,13 @@ class DurableStorage : public raft::Storage {
   // Whether term and vote are repeated outside the log (vote_file.h). Without that, a lost sector can take a vote.
   enum class VoteCopy : std::uint8_t { Keep, None };
   // Creates a member with only its first snapshot, which contains the configuration. With index 0 and term 0, the
-  // log starts empty.
+  // log starts empty. `needed_files`: see require_present_files().
   static base::Result<DurableStorage> create(Disk& disk, const Identity& identity,
                                              const WalOptions& options,
                                              std::shared_ptr<const raft::Snapshot> first,
-                                             VoteCopy votes = VoteCopy::Keep);
-  // With LostSaves::Refuse, it fails and changes nothing where it would report OpenReport::lost_saves.
+                                             VoteCopy votes = VoteCopy::Keep,
+                                             std::uint16_t needed_files = 0);
+  // With LostSaves::Refuse, it fails and changes nothing where it would report OpenReport::lost_saves or a lost file.
   enum class LostSaves : std::uint8_t { Report, Refuse };
   static base::Result<DurableStorage> open(Disk& disk, const Identity& identity, const WalOptions& options,
                                            LostSaves lost = LostSaves::Report,
@@ -98,6 +99,10 @@ class DurableStorage : public raft::Storage {
 
   // From now on, each sync is followed by a small write to the vote file, so that open() notices any lost save.
   void note_every_sync() { noted_save_ = wal_.durable_save(); }
+  // New segments record which small files the folder has now, so that open() notices their loss.
+  base::Status require_present_files();
+  // For a caller that has learned from elsewhere that the log was longer. Closes the log, and makes open() report that.
+  void note_lost_saves();
 
   // Makes one write, and one sync if must_sync. If term or vote change, makes another write and sync, of the vote file.
   // An empty save does nothing.

@@ -90,6 +90,23 @@ base::Status look_at_votes(Disk& disk, const std::vector<std::string>& names, co
   return {};
 }
 
+// The vote file is the only witness of the log's length, and the admission file has what a new member has promised.
+void look_for_lost_files(const std::vector<std::string>& names, Recovered& found) {
+  const bool has_admission = std::binary_search(names.begin(), names.end(), kAdmissionFileName);
+  // A crash during create() can leave the log's first save without a vote file.
+  const bool had_votes =
+      ((found.end.needed_files & kNeedsVoteFile) != 0 || has_admission) && found.end.next_save > 2;
+  const auto report = [&](std::uint16_t file, const char* name) {
+    found.lost_files |= file;
+    found.warnings.push_back(
+        std::string(name) +
+        ": expected this file, which the member has had, but it is missing or unreadable; " + kNoWayBack);
+  };
+  if (had_votes && !found.votes) report(kNeedsVoteFile, kVoteFileName);
+  if ((found.end.needed_files & kNeedsAdmissionFile) != 0 && !has_admission)
+    report(kNeedsAdmissionFile, kAdmissionFileName);
+}
+
 }  // namespace
 
 base::Result<Recovered> recover(Disk& disk, std::optional<Identity> identity,
@@ -123,6 +140,7 @@ base::Result<Recovered> recover(Disk& disk, std::optional<Identity> identity,
     }
     if (auto status = check(mark, found); !status) return status.error();
     if (auto status = look_at_votes(disk, names, *identity, found); !status) return status.error();
+    look_for_lost_files(names, found);
     return found;
   }
   // There is no usable snapshot. Read the log anyway, because damage in it would be the better error message.
@@ -149,7 +167,7 @@ base::Result<bool> DurableStorage::exists(Disk& disk) {
 base::Result<DurableStorage> DurableStorage::create(Disk& disk, const Identity& identity,
                                                     const WalOptions& options,
                                                     std::shared_ptr<const raft::Snapshot> first,
-                                                    VoteCopy votes) {
+                                                    VoteCopy votes, std::uint16_t needed_files) {
   CHECK(first != nullptr && (!first->is_empty() || first->term.is_zero()),
         "a member starts from a snapshot with its configuration");
   if (auto status = disk.lock(); !status) return status.error();
@@ -167,7 +185,7 @@ base::Result<DurableStorage> DurableStorage::create(Disk& disk, const Identity& 
   if (auto status = write_snapshot_file(disk, *first, identity); !status) return status.error();
   if (auto status = disk.sync_directory(); !status) return status.error();
   const raft::HardState hard_state = at_least({}, mark);
-  auto wal = Wal::create(disk, identity, options, mark, hard_state);
+  auto wal = Wal::create(disk, identity, options, mark, hard_state, needed_files);
   if (!wal) return wal.error();
   DurableStorage storage(disk, identity, std::move(*wal));
   storage.memory_.apply_snapshot(std::move(first));
@@ -188,7 +206,8 @@ base::Result<DurableStorage> DurableStorage::open(Disk& disk, const Identity& id
   OpenReport report;
   auto found = recover(disk, identity, *names);
   if (!found) return found.error();
-  if (lost == LostSaves::Refuse && found->lost_saves > 0) return base::Error{found->warnings.back()};
+  if (lost == LostSaves::Refuse && (found->lost_saves > 0 || found->lost_files != 0))
+    return base::Error{found->warnings.back()};
   const Mark mark{found->snapshot->term, found->snapshot->index};
 
   std::vector<Mark> usable;  // the older one only if it still exists, because the log is kept back to it
@@ -225,7 +244,32 @@ base::Result<DurableStorage> DurableStorage::open(Disk& disk, const Identity& id
   storage.report_ = std::move(report);
   if (auto status = storage.take_votes(found->votes, votes == VoteCopy::Keep); !status)
     return status.error();
+  if ((found->lost_files & kNeedsAdmissionFile) == 0) return storage;
+  // The caller has accepted the loss, so the log stops asking for that file.
+  base::Status status = storage.require_present_files();
+  if (status) status = storage.wal_.cut();
+  if (status) status = storage.wal_.sync();
+  if (!status) return status.error();
   return storage;
+}
+
+base::Status DurableStorage::require_present_files() {
+  const auto names = disk_->list();
+  if (!names) return names.error();
+  const bool has_admission = std::binary_search(names->begin(), names->end(), kAdmissionFileName);
+  wal_.set_needed_files(static_cast<std::uint16_t>((votes_ ? kNeedsVoteFile : 0) |
+                                                   (has_admission ? kNeedsAdmissionFile : 0)));
+  return {};
+}
+
+void DurableStorage::note_lost_saves() {
+  if (votes_) {
+    VoteRecord record = votes_->newest();
+    record.save = wal_.last_save() + 1;
+    // If the disk fails too, the next heartbeat of a leader brings the proof again.
+    for (std::size_t copy = 0; copy < kVoteCopies; ++copy) static_cast<void>(votes_->write(record));
+  }
+  static_cast<void>(wal_.close({"the log has lost saves that had been durable"}));
 }
 
 // The newer term and vote of log and vote file hold. Both have them afterwards.

@@ -23,6 +23,7 @@ struct Recovered {
   std::vector<Mark> unknown;                       // snapshots without a mark in the log, left by a crash
   std::optional<VoteRecord> votes;                 // what the vote file knows
   std::uint64_t lost_saves = 0;                    // had been durable, and are missing at the log's end
+  std::uint16_t lost_files = 0;                    // those of SegmentHeader::needed_files that are missing
 };
 
 // `identity`: the member that the log must belong to; nullopt accepts any. `names`: the files on the disk, sorted.

@@ -39,8 +39,10 @@ base::Status give_final_name(Disk& disk, std::uint64_t sequence) {
 }  // namespace
 
 base::Result<Wal> Wal::create(Disk& disk, const Identity& identity, const WalOptions& options,
-                              const Mark& first, const raft::HardState& hard_state) {
+                              const Mark& first, const raft::HardState& hard_state,
+                              std::uint16_t needed_files) {
   Wal wal(disk, identity, options);
+  wal.needed_files_ = needed_files;
   wal.hard_state_ = hard_state;
   if (auto status = wal.write_segment(1, first); !status) return status.error();
   wal.last_ = first.index;
@@ -74,6 +76,7 @@ base::Result<Wal> Wal::resume(Disk& disk, const WalOptions& options, const WalEn
   wal.offset_ = end.offset;
   wal.head_end_ = kSegmentHeaderBytes;
   wal.chain_ = end.chain;
+  wal.needed_files_ = end.needed_files;
   wal.next_save_ = end.next_save;
   wal.durable_save_ = end.next_save - 1;
   wal.last_ = replay.last_index();
@@ -214,6 +217,7 @@ base::Status Wal::write_segment(std::uint64_t sequence, const std::optional<Mark
   header.identity = identity_;
   header.first_save = next_save_;
   header.chain = chain_;
+  header.needed_files = needed_files_;
   // The first save repeats the state that would be lost when older segments are removed.
   encoder_.begin(sequence, kSegmentHeaderBytes, checksum(header), next_save_,
                  static_cast<std::uint32_t>(next_save_ - durable_save_));

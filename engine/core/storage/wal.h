@@ -51,7 +51,8 @@ class Wal {
  public:
   // Creates a log that starts after an installed snapshot. REQUIRES: there is no segment yet.
   static base::Result<Wal> create(Disk& disk, const Identity& identity, const WalOptions& options,
-                                  const Mark& first, const raft::HardState& hard_state);
+                                  const Mark& first, const raft::HardState& hard_state,
+                                  std::uint16_t needed_files = 0);
   // Continues at the end that a reader has found. Cuts a torn tail, then syncs, because some of the data may have
   // been only in the cache. `marks`: the usable snapshots, oldest first.
   static base::Result<Wal> resume(Disk& disk, const WalOptions& options, const WalEnd& end,
@@ -89,6 +90,11 @@ class Wal {
   base::Status finish_sync(const SyncTicket& ticket, const base::Status& result);
   // Syncs in one call.
   base::Status sync();
+
+  // For SegmentHeader::needed_files, from the next segment on.
+  void set_needed_files(std::uint16_t files) { needed_files_ = files; }
+  // Begins the next segment.
+  base::Status cut();
 
   // Removes segments whose entries are all covered by a durable snapshot at `covered`. Starts with the oldest, and
   // makes each removal durable before the next. After an error the log is still valid, and the next call removes the
@@ -134,7 +140,6 @@ class Wal {
            segments_[1].sequence <= last_named_;
   }
   base::Status write_segment(std::uint64_t sequence, const std::optional<Mark>& install);
-  base::Status cut();
   void note_durable(std::uint64_t save);
   void close_retired();
 
@@ -151,6 +156,7 @@ class Wal {
   std::uint64_t offset_ = 0;
   std::uint64_t head_end_ = 0;  // end of the records that every new segment begins with
   std::uint32_t chain_ = 0;
+  std::uint16_t needed_files_ = 0;
   std::uint64_t next_save_ = 1;
   std::uint64_t durable_save_ = 0;
   raft::Index last_{0};

@@ -63,7 +63,7 @@ std::optional<std::uint64_t> parse_segment_name(std::string_view name) {
 std::array<std::uint8_t, kSegmentHeaderBytes> encode(const SegmentHeader& header) {
   std::array<std::uint8_t, kSegmentHeaderBytes> bytes{};
   std::copy(kSegmentMagic.begin(), kSegmentMagic.end(), bytes.begin());
-  put(&bytes[8], kWalVersion);
+  put(&bytes[8], kWalVersion | std::uint32_t{header.needed_files} << 16U);
   put(&bytes[12], static_cast<std::uint32_t>(kSegmentHeaderBytes));
   put(&bytes[16], header.sequence);
   put(&bytes[24], header.first_index.value());
@@ -96,7 +96,9 @@ base::Result<SegmentHeader> decode_segment_header(std::span<const std::uint8_t> 
                        ": checksum mismatch in the segment header: expected " + hex32(expected) + ", got " +
                        hex32(got)};
   }
-  if (const auto version = get<std::uint32_t>(&bytes[8]); version != kWalVersion) {
+  constexpr std::uint32_t kKnownFiles = std::uint32_t{kNeedsVoteFile | kNeedsAdmissionFile} << 16U;
+  const auto version = get<std::uint32_t>(&bytes[8]);
+  if ((version & ~kKnownFiles) != kWalVersion) {
     return base::Error{where + "8: unknown format version: expected " + std::to_string(kWalVersion) +
                        ", got " + std::to_string(version) + "; use the release that wrote it"};
   }
@@ -107,6 +109,7 @@ base::Result<SegmentHeader> decode_segment_header(std::span<const std::uint8_t> 
   header.identity.member = raft::NodeId(get<std::uint64_t>(&bytes[40]));
   header.first_save = get<std::uint64_t>(&bytes[48]);
   header.chain = get<std::uint32_t>(&bytes[56]);
+  header.needed_files = static_cast<std::uint16_t>(version >> 16U);
   if (header.sequence != sequence) {
     return base::Error{where + "16: the segment is not what its name says: expected number " +
                        std::to_string(sequence) + ", got " + std::to_string(header.sequence)};

@@ -28,6 +28,11 @@ struct Identity {
 std::string describe(const Identity& identity);  // "cluster 7 member 2"
 
 inline constexpr std::uint32_t kWalVersion = 1;
+inline constexpr const char* kAdmissionFileName = "member.admission";
+// Bits for the small files that the folder must have beside its log. Without them, a folder that has lost these files
+// would look like one of a release that did not write them.
+inline constexpr std::uint16_t kNeedsVoteFile = 1;
+inline constexpr std::uint16_t kNeedsAdmissionFile = 2;
 inline constexpr std::size_t kSegmentHeaderBytes = 64;
 inline constexpr std::size_t kRecordHeaderBytes = 40;
 inline constexpr std::size_t kRecordAlignment = 8;
@@ -45,6 +50,7 @@ struct SegmentHeader {
   Identity identity{};
   std::uint64_t first_save = 1;  // the number of the first save in it
   std::uint32_t chain = 0;       // the checksum of the last record before it
+  std::uint16_t needed_files = 0;
   friend bool operator==(const SegmentHeader&, const SegmentHeader&) = default;
 };
 std::array<std::uint8_t, kSegmentHeaderBytes> encode(const SegmentHeader& header);

@@ -69,6 +69,7 @@ class Reading {
     end_.file_bytes = reader.file_bytes();
     end_.next_save = header->first_save;
     end_.chain = checksum(*header);
+    end_.needed_files = header->needed_files;
     return visitor_.segment(*header);
   }
 

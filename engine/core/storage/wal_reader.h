@@ -58,6 +58,7 @@ struct WalEnd {
   std::uint64_t next_save = 1;
   std::uint32_t chain = 0;
   std::optional<TornTail> torn;
+  std::uint16_t needed_files = 0;  // according to the last segment
 };
 
 // Returns the numbers of the segments in `names`, in order. Fails if one is missing in between.
