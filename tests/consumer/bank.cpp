@@ -1,10 +1,11 @@
 // A replicated bank: one process for each member, with a state machine of its own, over TCP with Asio. Copy it.
 //
-//   bank CLUSTER DIR ID ADDRESS FOUNDER... [--new]
+//   bank CLUSTER DIR ID ADDRESS FOUNDER... [--new | --join]
 //
 // CLUSTER is a number. Choose another one for each cluster. The member listens at ADDRESS, which may be 0.0.0.0:PORT.
 // The founders are the addresses at which the others reach members 1, 2, 3 and so on. Every member gets the same list,
-// even one that joins later. Give --new at a member's first start. Commands are lines on the standard input:
+// even one that joins later. At a member's first start, give --new if it founds the cluster, or --join if the cluster
+// exists. Commands are lines on the standard input:
 //
 //   deposit ACCOUNT AMOUNT    balance ACCOUNT    learner ID ADDRESS    voter ID ADDRESS    remove ID    status
 //
@@ -350,7 +351,7 @@ class Server {
       const raft::RawNode& node = member_.node();
       std::cout << "leader " << node.leader().value() << ", applied " << node.applied().value()
                 << ", log from " << node.first_index().value() << ", " << describe(node.conf_state())
-                << std::endl;
+                << (member_.problem().empty() ? "" : "; ") << member_.problem() << std::endl;
     } else {
       throw std::invalid_argument(
           "expected deposit, balance, learner, voter, remove or status, with its arguments");
@@ -386,7 +387,9 @@ class Server {
 int main(int argc, char** argv) try {
   std::vector<std::string> words(argv + 1, argv + argc);
   const bool is_new = std::erase(words, "--new") > 0;
-  if (words.size() < 5) fail("usage: bank CLUSTER DIR ID ADDRESS FOUNDER... [--new]");
+  const bool joins = std::erase(words, "--join") > 0;
+  if (words.size() < 5 || (is_new && joins))
+    fail("usage: bank CLUSTER DIR ID ADDRESS FOUNDER... [--new | --join]");
   const std::string& folder = words[1];
   const std::string& address = words[3];
   const std::vector<std::string> founders(words.begin() + 4, words.end());
@@ -402,7 +405,8 @@ int main(int argc, char** argv) try {
   member::Options options;
   options.first = std::make_shared<const raft::Snapshot>(std::move(first));
   options.cluster = number_in<std::uint64_t>(words[0]);
-  options.must_exist = !is_new;
+  options.must_exist = !is_new && !joins;
+  options.first_start = is_new ? member::FirstStart::Found : member::FirstStart::Join;
   options.tell_entries = false;
   options.snapshot.entries = 20;  // both far below their defaults, so that you can see snapshots travel
   options.snapshot.keep_entries = 5;

@@ -13,7 +13,7 @@ from support.user_program import compile_as_user
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-LAST_RELEASE = "a7902c39"
+LAST_RELEASE = "8af23080"
 THREE_NODES = """member 3 leads in term 1
 member 1 applied: hello world
 member 2 applied: hello world
@@ -163,7 +163,7 @@ def test_the_library_builds_alone_without_warnings(tmp_path, long):
                   *([] if long else ["-DCMAKE_BUILD_TYPE=None"]))
 
 
-def test_the_examples_of_the_last_release_still_run(build, tmp_path):
+def test_the_examples_of_the_last_release_run_or_name_their_upgrade_step(build, tmp_path):
     def compile_example(path):
         shown = subprocess.run(["git", "show", f"{LAST_RELEASE}:{path}"], cwd=ROOT, capture_output=True)
         if shown.returncode != 0:
@@ -174,4 +174,6 @@ def test_the_examples_of_the_last_release_still_run(build, tmp_path):
 
     assert call(compile_example("tests/unit/raft/three_nodes.cpp")) == THREE_NODES
     counter = compile_example("tests/consumer/counter.cpp")
-    assert [call(counter, tmp_path / "sum", *new) for new in (["--new"], [])] == ["55\n", "110\n"]
+    assert call(counter, 0, shutil.copytree(ROOT / "tests/released/tenth/library/cluster_0", tmp_path / "sum")) == "110\n"
+    founded = subprocess.run([counter, "7", tmp_path / "new", "--new"], capture_output=True, text=True)
+    assert founded.returncode == 1 and "expected FirstStart::Found to begin a new cluster" in founded.stderr

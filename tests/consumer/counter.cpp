@@ -70,6 +70,7 @@ int main(int argc, char** argv) {
       std::make_shared<const raft::Snapshot>(raft::Snapshot{.conf_state = {.voters = {config.id}}});
   options.cluster = *cluster;
   options.must_exist = !is_new;
+  options.first_start = member::FirstStart::Found;
   options.snapshot.entries = 4;
   auto started = member::BasicMember<Counter>::start(config, **disk, options);
   if (!started) return fail(started.error().message);

@@ -35,6 +35,7 @@ int main(int argc, char** argv) {
   options.first = std::make_shared<const raft::Snapshot>(first);
   options.cluster = 7;
   options.must_exist = false;
+  options.first_start = member::FirstStart::Found;
   auto started = member::Member::start(config, **disk, options);
   if (!started) return fail(started.error().message);
 

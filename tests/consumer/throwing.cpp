@@ -113,18 +113,24 @@ void play() {
   raftarium::storage::MemoryDisk follower_disk;
   Member follower = Member::start(raft::Config::recommended(second), follower_disk, options).value();
   const raft::Term term = one.node().term();
-  follower.step({.type = raft::MessageType::MsgHeartbeat, .to = second, .from = first, .term = term});
+  one.tick();
+  output.clear();
+  one.pump(output);
+  const raft::Message heartbeat = output.messages.at(0);
+  follower.step(heartbeat);
   follower.submit("z");
   phase = "step";
   one.step({.type = raft::MessageType::MsgProp,
             .to = first,
             .from = second,
-            .entries = std::vector<raft::Entry>{{.data = base::Bytes("z")}}});
+            .entries = std::vector<raft::Entry>{{.data = base::Bytes("z")}},
+            .cluster = heartbeat.cluster});
   follower.step({.type = raft::MessageType::MsgSnap,
                  .to = second,
                  .from = first,
                  .term = term,
-                 .snapshot = one.storage().snapshot().snapshot});
+                 .snapshot = one.storage().snapshot().snapshot,
+                 .cluster = heartbeat.cluster});
   phase = "install";
   work(follower);
 }

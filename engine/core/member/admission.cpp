@@ -1,13 +1,14 @@
 #include "member/admission.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
 #include "base/codec.h"
 #include "base/hash.h"
-#include "base/strings.h"
 #include "base/text.h"
+#include "member/membership_guard.h"
 
 namespace raftarium::member {
 
@@ -25,6 +26,15 @@ constexpr std::uint64_t kNumberBits = ~std::uint64_t{0} << 32U;
 // An origin shares its upper half with the hash of the cluster's number.
 std::uint64_t origin_of(std::uint64_t number, const base::Hasher& random) {
   return std::max<std::uint64_t>((number & kNumberBits) | (random.digest() & ~kNumberBits), 1);
+}
+
+AdmissionFile with_origin(AdmissionFile file, std::uint64_t origin) {
+  std::vector<std::uint64_t>& earlier = file.earlier_origins;
+  if (file.origin != 0) earlier.push_back(file.origin);
+  std::erase(earlier, origin);
+  if (earlier.size() > AdmissionFile::kMaxEarlierOrigins) earlier.erase(earlier.begin());
+  file.origin = origin;
+  return file;
 }
 
 // Leaves out the addresses, which may change, and may differ between networks.
@@ -57,16 +67,6 @@ raft::EntryId last_of_log(const raft::RawNode& node) {
 std::set<NodeId> voters_of(const raft::ConfState& configuration) {
   std::set<NodeId> voters(configuration.voters.begin(), configuration.voters.end());
   voters.insert(configuration.voters_outgoing.begin(), configuration.voters_outgoing.end());
-  return voters;
-}
-
-// The incoming voters after a change.
-std::vector<NodeId> voters_after(const raft::ConfChange& change, std::vector<NodeId> voters) {
-  for (const raft::ConfChangeSingle& one : change.changes) {
-    if (one.type == raft::ConfChangeType::UpdateNode || one.node == raft::kNone) continue;
-    std::erase(voters, one.node);
-    if (one.type == raft::ConfChangeType::AddNode) voters.push_back(one.node);
-  }
   return voters;
 }
 
@@ -138,12 +138,11 @@ struct Admission::Note {
   }
 };
 
-base::Status Admission::create(storage::Disk& disk, const raft::Config& config,
-                               const raft::Snapshot& first) {
+base::Status Admission::create(storage::Disk& disk, const raft::Snapshot& first, bool founds) {
   const AdmissionFile file{.is_admitted = false,
                            .token = random_token(),
                            .first_hash = hash_of_first(first),
-                           .may_found = may_found(config, first)};
+                           .may_found = founds};
   return file.store(disk);
 }
 
@@ -161,8 +160,7 @@ base::Result<Admission> Admission::open(const Host& host, const raft::Snapshot& 
   admission.file_ =
       *file ? **file
             : AdmissionFile{.first_hash = hash_of_first(stored.index <= first.index ? stored : first)};
-  if (admission.is_admitted() || !admission.file_.may_found || !may_found(host.config, stored))
-    return admission;
+  if (admission.is_admitted() || !admission.file_.may_found) return admission;
   for (const NodeId founder : voters_of(stored.conf_state)) admission.founders_[founder] = {};
   admission.founders_[admission.id_].token = admission.file_.token;
   if (auto status = admission.found_if_agreed(host); !status) return status.error();
@@ -170,22 +168,32 @@ base::Result<Admission> Admission::open(const Host& host, const raft::Snapshot& 
   return admission;
 }
 
-std::string Admission::problem() const {
-  if (is_admitted() || !last_problem_.empty()) return last_problem_;
-  std::vector<std::string> missing;
-  for (const auto& [id, founder] : founders_) {
-    if (founder.token == 0) missing.push_back(base::text("member ", id));
+bool Admission::is_below_floor(const raft::RawNode& node) const {
+  return is_behind(last_of_log(node), vote_floor());
+}
+
+std::string Admission::problem(const raft::RawNode& node) const {
+  if (!last_problem_.empty()) return last_problem_;
+  if (is_below_floor(node)) {
+    return base::text("this member is new, and votes only for a log that has entry ", vote_floor().index,
+                      " of term ", vote_floor().term,
+                      ", which an earlier disk may have acknowledged. Start the stopped voters");
   }
-  const std::string joins =
-      "until the leader has added it, and half of the voters have confirmed that leader";
-  if (missing.empty()) return "this member is new, and waits " + joins;
-  return "this member is new, and waits for " + base::listed(missing) +
-         ": a new cluster begins once all voters of Options::first run. In an existing cluster, it waits " +
-         joins;
+  if (is_admitted()) return {};
+  if (!is_founding()) {
+    return "this member is new, and waits until the leader has added it, and half of the voters have confirmed that "
+           "leader";
+  }
+  std::vector<NodeId> missing;
+  for (const auto& [id, founder] : founders_) {
+    if (founder.token == 0 || founder.origin != file_.origin) missing.push_back(id);
+  }
+  return "this member is new, and waits for " + name_members(missing) +
+         ": a new cluster begins once all voters of Options::first have started with FirstStart::Found. If it has begun "
+         "already, this member waits until half of the voters have confirmed a log";
 }
 
 void Admission::send(NodeId to, const Note& note) {
-  if (unmarked_.contains(to)) return;
   // A new member does not know the origin yet.
   const bool is_internal = note.kind == Note::Kind::Poll || note.kind == Note::Kind::PollReply;
   messages_.push_back({.type = raft::MessageType::MsgAdmission,
@@ -197,8 +205,8 @@ void Admission::send(NodeId to, const Note& note) {
 
 void Admission::greet(NodeId peer, const Host& host) {
   if (peer == id_ || host.node.incarnation() == raft::kAwaitsRemoval) return;
-  send(peer,
-       {Note::Kind::Greeting, file_.token, file_.origin, file_.first_hash, {{}, last_durable(host.log)}});
+  const std::uint64_t proposal = is_admitted() ? 0 : file_.origin;
+  send(peer, {Note::Kind::Greeting, file_.token, proposal, file_.first_hash, {{}, last_durable(host.log)}});
 }
 
 void Admission::tick(const Host& host) {
@@ -215,7 +223,6 @@ base::Status Admission::change(const AdmissionFile& file, storage::Disk& disk) {
 }
 
 base::Result<raft::Refusal> Admission::step(const raft::Message& message, const Host& host) {
-  if (message.cluster != 0) unmarked_.erase(message.from);
   if (message.type != raft::MessageType::MsgAdmission) return on_raft_message(message, host);
   const auto note = Note::decode(message);
   if (!note || message.from == id_) return raft::Refusal::Malformed;
@@ -223,7 +230,7 @@ base::Result<raft::Refusal> Admission::step(const raft::Message& message, const 
   if (note->kind == Note::Kind::Poll || note->kind == Note::Kind::PollReply) {
     if (!is_admitted()) return raft::Refusal::NotAdmitted;
     if (message.cluster != cluster()) return raft::Refusal::OtherCluster;
-  } else if (is_admitted() || note->token != file_.token) {
+  } else if (note->token != file_.token || (is_admitted() && note->kind != Note::Kind::Welcome)) {
     return raft::Refusal::None;  // it is late, or for another disk
   }
   switch (note->kind) {
@@ -260,33 +267,34 @@ base::Result<raft::Refusal> Admission::step(const raft::Message& message, const 
 }
 
 base::Result<raft::Refusal> Admission::on_raft_message(const raft::Message& message, const Host& host) {
-  if (message.cluster == 0 && (!is_admitted() || file_.origin != 0)) {
+  if (message.cluster == 0) {
     last_problem_ = base::text("this member ignores member ", message.from,
                                ", whose messages name no cluster. Upgrade it, or let the transport carry "
                                "Message::cluster, as raft::encode() does");
     return raft::Refusal::OtherCluster;
   }
-  if (is_founding() && message.cluster == file_.origin) {  // its sender has seen all founders agree
-    if (auto status = on_welcome({.origin = file_.origin}, host); !status) return status.error();
+  if (may_adopt(message.cluster, host)) {  // its sender has seen all founders agree
+    AdmissionFile agreed = with_origin(file_, message.cluster);
+    agreed.is_admitted = true;
+    if (auto status = change(agreed, host.disk); !status) return status.error();
   }
   if (!is_admitted()) {
     greet(message.from, host);
     return raft::Refusal::NotAdmitted;
   }
-  if (message.cluster == 0) {
-    unmarked_.insert(message.from);
-  } else if (message.cluster != cluster()) {
+  if (message.cluster != cluster()) {
     if (has_founded_by_mistake(message, host)) {
       return base::Error{base::text(
           "member ", id_, " has founded a cluster alone, but member ", message.from,
           " leads one with the same number and counts it as a member. To join that one, start on a new disk with "
-          "Config::incarnation = raft::Epoch(1), or with a new id")};
+          "FirstStart::Join")};
     }
     last_problem_ =
         base::text("this member ignores member ", message.from,
                    ", which belongs to another cluster. Check the addresses and the disks of both");
     return raft::Refusal::OtherCluster;
   }
+  if (is_below_floor(host.node)) greet(message.from, host);
   return raft::Refusal::None;
 }
 
@@ -306,8 +314,6 @@ base::Result<raft::Refusal> Admission::on_greeting(const raft::Message& message,
     if (auto status = found_if_agreed(host); !status) return status.error();
   } else if (!is_admitted()) {
     return raft::Refusal::NotAdmitted;
-  } else if (note.origin != 0 && note.origin == file_.origin) {
-    send(from, {Note::Kind::Welcome, note.token, file_.origin});  // a founder that has missed the agreement
   } else if (may_sponsor(from, host)) {
     poll_voters(from, note.token, host);
   } else if (host.node.role() == raft::Role::Leader && host.node.match(from) > raft::Index()) {
@@ -324,8 +330,8 @@ base::Status Admission::found_if_agreed(const Host& host) {
     if (founder.token == 0) return {};
     hasher.add(founder.token);
   }
-  AdmissionFile proposed = file_;
-  proposed.origin = founders_[id_].origin = origin_of(number_, hasher);
+  AdmissionFile proposed = with_origin(file_, origin_of(number_, hasher));
+  founders_[id_].origin = proposed.origin;
   proposed.is_admitted = std::all_of(founders_.begin(), founders_.end(), [&](const auto& founder) {
     return founder.second.origin == proposed.origin;
   });
@@ -338,7 +344,18 @@ base::Status Admission::found_if_agreed(const Host& host) {
   return {};
 }
 
-// The only voter of Options::first asks nobody, so its replacement founds a cluster again.
+// A founder proposes again if another one gets a new disk. Some founder may have seen everybody agree on the earlier
+// proposal, or may do so by a late message. So any of its proposals will do, as long as it has promised nothing.
+bool Admission::may_adopt(std::uint64_t origin, const Host& host) const {
+  const std::vector<std::uint64_t>& earlier = file_.earlier_origins;
+  if (origin == file_.origin) return is_founding();
+  const raft::Snapshot& first = *host.log.snapshot().snapshot;
+  return std::find(earlier.begin(), earlier.end(), origin) != earlier.end() &&
+         host.node.term() == first.term && host.node.last_index() == first.index &&
+         hash_of_first(first) == file_.first_hash;
+}
+
+// The only voter of Options::first asks nobody, so with FirstStart::Found its replacement founds a cluster again.
 bool Admission::has_founded_by_mistake(const raft::Message& stranger, const Host& host) const {
   base::Hasher alone;
   alone.add(file_.token);
@@ -396,6 +413,12 @@ void Admission::welcome_if_safe(NodeId newcomer, const Host& host) {
 }
 
 base::Status Admission::on_welcome(const Note& note, const Host& host) {
+  if (is_admitted()) {
+    AdmissionFile lowered = file_;
+    lowered.vote_floor = note.position.last;
+    const bool is_lower = note.origin == file_.origin && is_behind(lowered.vote_floor, vote_floor());
+    return is_lower ? change(lowered, host.disk) : base::Status();
+  }
   // A predecessor may have voted in this term, so the vote is used up.
   if (const raft::HardState state = host.log.hard_state(); note.position.term > state.term) {
     const base::Status status = host.log.save({.hard_state = {note.position.term, id_, state.commit}});
@@ -405,14 +428,6 @@ base::Status Admission::on_welcome(const Note& note, const Host& host) {
                 host.disk);
 }
 
-bool Admission::leaves_sponsors(const raft::ConfChange& change, const raft::RawNode& leader) {
-  const std::vector<NodeId> voters = voters_after(change, leader.conf_state().voters);
-  const auto has_replied = [&](NodeId voter) {
-    return voter == leader.id() || leader.match(voter) > raft::Index();
-  };
-  return voters.empty() || meets_every_majority(voters, has_replied);  // the core refuses the first
-}
-
 // Forcing.
 
 base::Status Admission::begin_new_cluster(storage::Disk& disk) {
@@ -420,6 +435,7 @@ base::Status Admission::begin_new_cluster(storage::Disk& disk) {
   hasher.add(file_.origin, random_);
   file_.origin = origin_of(number_, hasher);
   file_.vote_floor = {};
+  file_.earlier_origins.clear();
   return file_.store(disk);
 }
 

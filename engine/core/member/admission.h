@@ -4,19 +4,20 @@
 // A new disk cannot know whether its id has been used. If it simply voted, it could elect a member that still counts
 // on its predecessor. So it takes no part in Raft until it is admitted, in one of two ways:
 //
-// Founding. The voters of Options::first greet each other with the random tokens of their disks. Each proposes the
-// hash of all tokens as the cluster's origin, and is admitted once all have proposed the same. A majority would not do,
-// because two empty disks of three may have replaced removed members. Every message then carries the origin.
+// Founding, with FirstStart::Found. The voters of Options::first greet each other with the random tokens of their
+// disks. Each proposes the hash of all tokens as the cluster's origin, and is admitted once all have proposed the same.
+// A majority would not do, because two empty disks of three may have replaced removed members. Every message then
+// carries the origin, so a founder that has missed the agreement learns of it from the first request.
 //
 // Joining. A new member replies to each request with a greeting. The sender, its sponsor, polls the voters. It needs
 // replies from so many that every quorum includes one of them, and a log that is as up to date as theirs. That log
 // then has all that a predecessor can have helped to commit. The new member takes the highest of their terms, and votes
 // as if it had the sponsor's log until it has caught up. The replies repeat its token, so none is older than its disk.
+// Any sponsor's log is enough, so it also greets candidates until then: one of them may give it a lower floor.
 
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -40,26 +41,24 @@ class Admission {
     const raft::RawNode& node;
   };
 
-  // Whether a member with an empty disk may begin a new cluster. An incarnation says that the cluster exists already.
-  static bool may_found(const raft::Config& config, const raft::Snapshot& first) {
-    return first.conf_state.has_voter(config.id) && config.incarnation.is_zero();
-  }
   // Call at the first start, before the log exists.
-  static base::Status create(storage::Disk& disk, const raft::Config& config, const raft::Snapshot& first);
+  static base::Status create(storage::Disk& disk, const raft::Snapshot& first, bool founds);
   // Call at every start. `random`: from random_token().
   static base::Result<Admission> open(const Host& host, const raft::Snapshot& first, std::uint64_t random);
 
   bool is_admitted() const { return file_.is_admitted; }
   bool is_founding() const { return !is_admitted() && !founders_.empty(); }
   raft::EntryId vote_floor() const { return file_.vote_floor; }
+  // Whether its log may still lack entries that a predecessor has acknowledged.
+  bool is_below_floor(const raft::RawNode& node) const;
   // raft::Message::cluster for the messages of Raft.
   std::uint64_t cluster() const { return file_.origin != 0 ? file_.origin : number_; }
   // Says what this member waits for, or whom it ignores. Empty if there is nothing to say.
-  std::string problem() const;
+  std::string problem(const raft::RawNode& node) const;
 
   // Whether step() must see the message before the core may.
   bool concerns(const raft::Message& message) const {
-    return message.cluster != cluster() || !is_admitted() || !unmarked_.empty() ||
+    return message.cluster != cluster() || !is_admitted() || asks_for_vote(message) ||
            message.type == raft::MessageType::MsgAdmission;
   }
   // Returns why the core must not get the message, if it is one of Raft. Fails if the member must stop.
@@ -69,8 +68,6 @@ class Admission {
   std::vector<raft::Message>& messages() { return messages_; }
   bool has_messages() const { return !messages_.empty(); }
 
-  // Whether enough of the voters after `change` have replied to `leader`, so that they could admit the others.
-  static bool leaves_sponsors(const raft::ConfChange& change, const raft::RawNode& leader);
   // For a member that is forced alone: its former peers then belong to another cluster.
   base::Status begin_new_cluster(storage::Disk& disk);
   // For a sole member that will send each new member a snapshot.
@@ -93,12 +90,16 @@ class Admission {
     std::uint64_t origin = 0;
   };
 
+  static bool asks_for_vote(const raft::Message& message) {
+    return message.type == raft::MessageType::MsgVote || message.type == raft::MessageType::MsgPreVote;
+  }
   void send(raft::NodeId to, const Note& note);
   void greet(raft::NodeId peer, const Host& host);
   base::Status change(const AdmissionFile& file, storage::Disk& disk);
   base::Result<raft::Refusal> on_raft_message(const raft::Message& message, const Host& host);
   base::Result<raft::Refusal> on_greeting(const raft::Message& message, const Note& note, const Host& host);
   base::Status found_if_agreed(const Host& host);
+  bool may_adopt(std::uint64_t origin, const Host& host) const;
   bool has_founded_by_mistake(const raft::Message& stranger, const Host& host) const;
   base::Status on_welcome(const Note& note, const Host& host);
   void poll_voters(raft::NodeId newcomer, std::uint64_t token, const Host& host);
@@ -111,8 +112,6 @@ class Admission {
   std::uint64_t random_ = 0;
   std::map<raft::NodeId, Founder> founders_;  // with this member; empty unless it may found the cluster
   std::map<raft::NodeId, Poll> polls_;        // by new member
-  // Peers whose last message named no cluster. They could not decode a MsgAdmission.
-  std::set<raft::NodeId> unmarked_;
   std::string last_problem_;
   std::vector<raft::Message> messages_;
 };

@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "base/codec.h"
 #include "base/crc32c.h"
@@ -35,12 +36,14 @@ base::Result<std::optional<AdmissionFile>> decode_admission(std::string_view byt
                                   kAdmissionVersion, ", got ", version, "; use the release that wrote it")};
   }
   const std::uint32_t flags = in.u32();
-  return std::optional(AdmissionFile{(flags & kAdmittedFlag) != 0,
-                                     in.u64(),
-                                     in.u64(),
-                                     in.u64(),
-                                     {raft::Term(in.u64()), raft::Index(in.u64())},
-                                     (flags & kFounderFlag) != 0});
+  AdmissionFile file{(flags & kAdmittedFlag) != 0,
+                     in.u64(),
+                     in.u64(),
+                     in.u64(),
+                     {raft::Term(in.u64()), raft::Index(in.u64())},
+                     (flags & kFounderFlag) != 0};
+  while (in.ok() && !in.at_end()) file.earlier_origins.push_back(in.u64());
+  return std::optional(std::move(file));
 }
 
 }  // namespace
@@ -65,6 +68,7 @@ base::Status AdmissionFile::store(storage::Disk& disk) const {
   out.u32(kAdmissionVersion);
   out.u32((is_admitted ? kAdmittedFlag : 0) | (may_found ? kFounderFlag : 0));
   out.u64s(token, origin, first_hash, vote_floor.term.value(), vote_floor.index.value());
+  for (const std::uint64_t earlier : earlier_origins) out.u64(earlier);
   out.u32(crc_of(out.str()));
   return storage::replace_file(disk, kAdmissionFileName, out.str());
 }

@@ -3,14 +3,16 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "base/result.h"
 #include "raft/types.h"
 #include "storage/disk.h"
+#include "storage/wal_format.h"
 
 namespace raftarium::member {
 
-inline constexpr const char* kAdmissionFileName = "member.admission";
+using storage::kAdmissionFileName;
 
 // The defaults describe a member without this file, which has taken part from its first start.
 struct AdmissionFile {
@@ -21,6 +23,9 @@ struct AdmissionFile {
   std::uint64_t first_hash = 0;  // of Options::first; 0: a new member may have any older than the log
   raft::EntryId vote_floor{};    // see raft::RawNode::set_vote_floor()
   bool may_found = false;        // as of its first start
+  // The other origins that this founder has proposed, oldest first.
+  std::vector<std::uint64_t> earlier_origins{};
+  static constexpr std::size_t kMaxEarlierOrigins = 32;
 
   // Returns nullopt if there is no file.
   static base::Result<std::optional<AdmissionFile>> load(storage::Disk& disk);

@@ -13,9 +13,9 @@
 //     member.pump(output)                  outputs what waited for the sync: votes, acknowledgements, applied entries
 //   }
 //
-// After a disk error, or at a committed entry that it cannot decode, the member does nothing more. failure() returns
-// the error. To copy a member, copy its disk too, and rebind() the new member to the new disk. Of two members that
-// share a Disk, only the one that starts last or acts first goes on.
+// After a disk error, at a committed entry that it cannot decode, or on proof that its log has lost entries, the member
+// does nothing more. failure() returns the error. To copy a member, copy its disk too, and rebind() the new member to
+// the new disk. Of two members that share a Disk, only the one that starts last or acts first goes on.
 //
 // Every function that can reach the state machine is noexcept, because a step that is left halfway cannot be resumed.
 
@@ -31,6 +31,7 @@
 #include "base/result.h"
 #include "member/admission.h"
 #include "member/lease_clock.h"
+#include "member/membership_guard.h"
 #include "member/requests.h"
 #include "member/session_guard.h"
 #include "member/state_machine.h"
@@ -115,6 +116,13 @@ struct SnapshotPolicy {
   bool beside = false;
 };
 
+// What a member does at its first start. Its empty disk cannot tell whether the cluster exists already.
+enum class FirstStart : std::uint8_t {
+  Unspecified,  // start() refuses this for a voter of Options::first. Any other member joins
+  Found,        // begins a new cluster, together with the other voters of Options::first
+  Join,         // waits until the existing cluster adds it, also if it replaces a voter of Options::first
+};
+
 struct Options {
   // The state in which the cluster began: its configuration, and optionally a state machine. With index 0 and term 0,
   // the log starts empty. Every member needs the same one, at every start.
@@ -146,6 +154,8 @@ struct Options {
   // Whether a new member takes part only once the others have admitted it (admission.h). Turn this off only if your
   // program does that job itself, and then on all members.
   bool needs_admission = true;
+  // Counts only if must_exist is false. A Config::incarnation implies Join.
+  FirstStart first_start = FirstStart::Unspecified;
 };
 
 struct SimulatorAccess;
@@ -160,7 +170,7 @@ class BasicMember {
 
   // Starts a member from the contents of `disk`, or at its first start from options.first. Always sets
   // async_storage_writes in the configuration, and replaces its fixes by those of `options`. Fails if the log is known
-  // to have lost its end.
+  // to have lost its end, or the folder one of its files.
   static base::Result<BasicMember> start(const raft::Config& config, storage::Disk& disk,
                                          const Options& options) noexcept;
 
@@ -191,7 +201,7 @@ class BasicMember {
   const std::optional<base::Error>& failure() const { return failure_; }
   // Whether the member takes part in Raft. A new one first waits for the others.
   bool is_admitted() const { return admission_.is_admitted(); }
-  // For the operator: why the member has stopped, or may have no leader. Empty if it knows of no reason.
+  // For the operator: why the member has stopped, or what it waits for. Empty if all is well.
   std::string problem() const;
 
   // Why nothing is written at the moment, if the disk is full. With storage::WalOptions::waits_for_room, such a member
@@ -213,13 +223,9 @@ class BasicMember {
   // Adds, promotes, demotes or removes members. Several changes at once use a joint configuration. The change takes
   // effect when its entry is applied, which Output::configurations reports. Only one change may be pending. The
   // change's context can carry the new members' addresses (raft::address_context). addresses() has them once the
-  // change is applied. At least half of the new voters must have replied to the leader (TooManyNewVoters).
-  raft::Refusal propose_conf_change(const raft::ConfChange& change) {
-    if (!change.is_encodable()) return raft::Refusal::BadConfChange;
-    if (raft::encode(change).size() > storage::kMaxEntryBytes) return raft::Refusal::Malformed;
-    if (!leaves_sponsors(change)) return raft::Refusal::TooManyNewVoters;
-    return node_->propose_conf_change(change);
-  }
+  // change is applied. A new voter is a learner until it has caught up, and the leader refuses a change after which the
+  // servers that run could not commit (membership_guard.h).
+  raft::Refusal propose_conf_change(const raft::ConfChange& change);
   // Reports whether a MsgSnap reached `peer`. The peer gets no entries until this is called or it answers.
   void report_snapshot(raft::NodeId peer, bool ok) { node_->report_snapshot(peer, ok); }
   void report_unreachable(raft::NodeId peer) { node_->report_unreachable(peer); }
@@ -372,6 +378,8 @@ class BasicMember {
   // The state of those guards, which a crash loses.
   struct Guards {
     SessionGuard<M> sessions{};
+    Contacts contacts{};
+    MembershipGuard changes{};
     std::optional<LeaseClock> lease{};
     std::optional<std::int64_t> no_lease_until_us{};  // because of a peer that does not honour it
     std::shared_ptr<storage::Wal::SyncTicket::Receipt> open_sync{};
@@ -447,7 +455,9 @@ class BasicMember {
   std::optional<raft::Refusal> screen(const raft::Message& message);
   void on_admitted();
   void mark_messages(std::vector<raft::Message>& messages, std::size_t from);
-  bool leaves_sponsors(const raft::ConfChange& change) const;
+  bool guards_changes() const;
+  std::optional<raft::Refusal> screen_proposal(const raft::Message& message);
+  bool proves_lost_entries(const raft::Message& heartbeat) const;
   // Returns whether the core gets this tick.
   bool counts_tick();
   std::uint32_t honoured_lease_us() const;

@@ -358,8 +358,14 @@ raft::Refusal BasicMember<M>::step(const raft::Message& message) noexcept {
     // Reject unreadable commands before they are in the log, where they would stop this member.
     const bool proposed =
         message.type == raft::MessageType::MsgProp && entry.type == raft::EntryType::Normal;
-    if (proposed && !entry.data.empty() && !no_throw("decode()", [&] { return M::decode(entry.data); })) {
-      return refuse(message, raft::Refusal::NotUnderstood);
+    if (!proposed || entry.data.empty()) continue;
+    const auto command = no_throw("decode()", [&] { return M::decode(entry.data); });
+    if (!command) return refuse(message, raft::Refusal::NotUnderstood);
+    if (!is_guarded() || message.entries.size() > 1) continue;
+    if (auto corrected = SessionGuard<M>::correct_forwarded(*command, *node_)) [[unlikely]] {
+      raft::Message proposal = message;
+      proposal.entries = std::vector<raft::Entry>{{.data = std::move(*corrected)}};
+      return node_->step(proposal);
     }
   }
   const raft::Snapshot* snapshot =
@@ -597,6 +603,8 @@ void BasicMember<M>::pump(Output& output) noexcept {
   const std::size_t earlier_messages = output.messages.size();
   if (owes_snapshot() && !failure_) make_snapshot(output);
   while (!failure_) {
+    if (guards_.changes.holds_change()) [[unlikely]]
+      guards_.changes.advance(*node_, guards_.contacts, recorder_.events);
     if (requests_.has_unasked() && may_ask()) {
       if (config_.fixes.has("reads_carry_epoch")) requests_.use_epoch(node_->epoch());
       requests_.ask_reads([this](ReadMode mode, std::uint64_t context) { return ask(mode, context); });

@@ -6,6 +6,9 @@
 // A member with Options::clock guards against both with this class. With the core alone, note the time of each tick,
 // leave out those that are early, and ask holds() before each lease read.
 //
+// Clocks do not run at the same speed either (dissertation §6.4.1). While chrony corrects a clock, it is up to 8.3 %
+// fast or slow. So the leader relies on only 80 % of the time that its followers have promised.
+//
 // REQUIRES: the clock keeps running while the machine is suspended, like Linux's CLOCK_BOOTTIME.
 
 #include <cstddef>
@@ -47,10 +50,13 @@ class LeaseClock {
     // The heartbeat that a quorum has confirmed was sent after the tick that is `age` ticks old.
     const auto age = static_cast<std::size_t>(length - left);
     if (left <= 0 || age >= ticks_) return false;
-    return now_us - ticked_at_us_[(ticks_ - 1 - age) % ticked_at_us_.size()] < lease_us();
+    return now_us - ticked_at_us_[(ticks_ - 1 - age) % ticked_at_us_.size()] <
+           lease_us() * kTrustedPercent / 100;
   }
 
  private:
+  static constexpr std::int64_t kTrustedPercent = 80;
+
   std::int64_t tick_us_;
   std::vector<std::int64_t> ticked_at_us_;  // the latest ticks, as a ring
   std::size_t ticks_ = 0;

@@ -1,6 +1,6 @@
 #pragma once
-// The functions of BasicMember that keep other clusters, new disks and wrong clocks from doing harm. Included by
-// basic_member_inl.h.
+// The functions of BasicMember that keep other clusters, new or restored disks, careless changes and wrong clocks from
+// doing harm. Included by basic_member_inl.h.
 
 #include <algorithm>
 #include <cstdint>
@@ -10,8 +10,10 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "member/basic_member.h"
 #include "storage/snapshot_file.h"
+#include "storage/wal_reader.h"
 
 namespace raftarium::member {
 
@@ -25,18 +27,22 @@ base::Status BasicMember<M>::start_guards() {
   if (!admission) return admission.error();
   admission_ = std::move(*admission);
   node_->set_vote_floor(admission_.vote_floor());
+  guards_.contacts = Contacts(config_.election_ticks);
   if (options_.clock.now_us) guards_.lease.emplace(config_.election_ticks, options_.clock.tick_us);
-  return {};
+  return storage_.require_present_files();
 }
 
 template <StateMachine M>
 std::string BasicMember<M>::problem() const {
   if (failure_) return failure_->message;
-  if (!node_ || node_->leader() != raft::kNone) return {};
+  if (!node_ || !is_guarded()) return {};
+  if (no_room()) return "this member waits for disk space: " + no_room()->message;
+  if (node_->leader() != raft::kNone) return guards_.changes.problem(*node_, guards_.contacts);
   if (guards_.early_ticks == config_.election_ticks)
     return "there is no leader, and this member ignores ticks that come faster than Options::clock allows";
-  const std::string why = admission_.problem();
-  return why.empty() || !is_admitted() ? why : "there is no leader, and " + why;
+  const std::string why = admission_.problem(*node_);
+  if (!is_admitted()) return why;
+  return "there is no leader, and " + (why.empty() ? guards_.contacts.explain_wait(*node_) : why);
 }
 
 // Disks.
@@ -79,19 +85,25 @@ std::optional<raft::Refusal> BasicMember<M>::screen(const raft::Message& message
     if (!refusal) fail(refusal.error());
     if (!failure_ && is_admitted() && !was_admitted) on_admitted();
     if (failure_) return raft::Refusal::Stopped;
+    node_->set_vote_floor(admission_.vote_floor());
     if (*refusal != raft::Refusal::None) return refuse(message, *refusal);
     if (message.type == MessageType::MsgAdmission) return raft::Refusal::None;
   }
   const bool may_renew_lease = message.type == MessageType::MsgHeartbeatResp || message.round != 0;
   if (guards_.lease && may_renew_lease && message.lease_us < honoured_lease_us())
     guards_.no_lease_until_us = options_.clock.now_us() + guards_.lease->lease_us();
-  if (message.type != MessageType::MsgProp) return std::nullopt;
-  for (const raft::Entry& entry : message.entries) {
-    if (entry.type == raft::EntryType::Normal) continue;
-    const auto change = raft::decode_conf_change(entry.data, entry.type);
-    if (change && !leaves_sponsors(*change)) return refuse(message, raft::Refusal::TooManyNewVoters);
+  guards_.contacts.heard(message.from);
+  if (message.type == MessageType::MsgHeartbeat && proves_lost_entries(message)) [[unlikely]] {
+    // Durably, or a restart could give its vote to a candidate that lacks those entries.
+    storage_.note_lost_saves();
+    fail({base::text("member ", id(),
+                     ": its log has lost entries, as a restored backup would: expected entry ",
+                     message.commit, ", which it had confirmed to member ", message.from, " in term ",
+                     message.term, ", got a log that ends at ", node_->last_index(), " in term ",
+                     node_->term(), "; ", storage::kNoWayBack)});
+    return refuse(message, raft::Refusal::CommitBeyondLog);
   }
-  return std::nullopt;
+  return message.type == MessageType::MsgProp ? screen_proposal(message) : std::nullopt;
 }
 
 template <StateMachine M>
@@ -116,21 +128,64 @@ void BasicMember<M>::mark_messages(std::vector<raft::Message>& messages, std::si
   for (std::size_t i = from; i < messages.size(); ++i) {
     messages[i].cluster = admission_.cluster();
     messages[i].lease_us = lease_us;
+    if (messages[i].type == raft::MessageType::MsgHeartbeat)
+      messages[i].log_term = node_->term_of(messages[i].commit).term;  // see proves_lost_entries()
   }
   move_out(admission_.messages(), messages);
 }
 
-// With fewer, nobody could ever admit the new voters, and the cluster would be stuck for good.
+// Lost entries.
+
+// A heartbeat's commit index names an entry that this member has acknowledged in that term, and so had on its disk.
 template <StateMachine M>
-bool BasicMember<M>::leaves_sponsors(const raft::ConfChange& change) const {
-  return !is_guarded() || !options_.needs_admission || node_->role() != raft::Role::Leader ||
-         Admission::leaves_sponsors(change, *node_);
+bool BasicMember<M>::proves_lost_entries(const raft::Message& heartbeat) const {
+  if (heartbeat.commit.is_zero() || heartbeat.term < node_->term()) return false;
+  // It may have been on its way to an earlier machine with this id.
+  if (!heartbeat.epoch.is_zero() && heartbeat.epoch < node_->incarnation()) return false;
+  if (heartbeat.commit <= admission_.vote_floor().index && admission_.is_below_floor(*node_)) return false;
+  if (heartbeat.term > node_->term() || heartbeat.commit > node_->last_index()) return true;
+  const auto own = node_->term_of(heartbeat.commit);
+  return !heartbeat.log_term.is_zero() && own.error == raft::StorageError::None &&
+         own.term != heartbeat.log_term;
+}
+
+// Changes of members.
+
+template <StateMachine M>
+bool BasicMember<M>::guards_changes() const {
+  return is_guarded() && node_->role() == raft::Role::Leader && !config_.disable_conf_change_validation;
+}
+
+template <StateMachine M>
+raft::Refusal BasicMember<M>::propose_conf_change(const raft::ConfChange& change) {
+  if (!change.is_encodable()) return raft::Refusal::BadConfChange;
+  if (raft::encode(change).size() > storage::kMaxEntryBytes) return raft::Refusal::Malformed;
+  if (!guards_changes()) return node_->propose_conf_change(change);
+  if (failure_) return raft::Refusal::Stopped;
+  const raft::Refusal refusal = guards_.changes.propose(change, *node_, guards_.contacts);
+  guards_.changes.advance(*node_, guards_.contacts, recorder_.events);
+  return refusal;
+}
+
+// A follower forwards each change in a message of its own.
+template <StateMachine M>
+std::optional<raft::Refusal> BasicMember<M>::screen_proposal(const raft::Message& message) {
+  const auto is_change = [](const raft::Entry& entry) { return entry.type != raft::EntryType::Normal; };
+  if (std::none_of(message.entries.begin(), message.entries.end(), is_change) || !guards_changes())
+    return std::nullopt;
+  const auto change = raft::decode_conf_change(message.entries.front().data, message.entries.front().type);
+  if (message.entries.size() > 1 || !change) return refuse(message, raft::Refusal::Malformed);
+  const bool is_outdated = !message.epoch.is_zero() && message.epoch < node_->epoch();
+  const raft::Refusal refusal =
+      is_outdated ? raft::Refusal::ConfChangeOutdated : propose_conf_change(*change);
+  return refusal == raft::Refusal::None ? refusal : refuse(message, refusal);
 }
 
 // Leases.
 
 template <StateMachine M>
 bool BasicMember<M>::counts_tick() {
+  guards_.contacts.tick();
   if (!is_admitted()) {
     admission_.tick(as_host());
     return false;

@@ -9,6 +9,7 @@
 #include <concepts>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -42,21 +43,22 @@ class SessionGuard {
     if constexpr (kIsStore) {
       if (command.client == 0 && command.sequence != 0)
         return base::Error{"kv::Command::client: expected a number from 1 with a sequence number, got 0"};
-      const bool is_ahead =
-          command.client != 0 && command.since > std::max<std::uint64_t>(node.last_index().value(), 1);
-      if (is_ahead && node.role() == raft::Role::Leader) {
+      if (is_ahead(command, node)) {
         return base::Error{"kv::Command::since: expected a member's applied(), at most " +
                            std::to_string(node.last_index().value()) + ", got " +
                            std::to_string(command.since)};
       }
-      // A follower cannot tell whether it only lags behind.
-      if (is_ahead || (command.client != 0 && command.since == 0)) {
-        Command dated = command;
-        dated.since = 1;
-        return M::encode(dated);
-      }
+      if (command.client != 0 && command.since == 0) return encode_as_oldest(command);
     }
     return no_throw("encode()", [&] { return M::encode(command); });
+  }
+
+  // The bytes that `node` must append instead of a forwarded command, if that is unsafe as it is.
+  static std::optional<base::Bytes> correct_forwarded(const Command& command, const raft::RawNode& node) {
+    if constexpr (kIsStore) {
+      if (is_ahead(command, node)) return encode_as_oldest(command);
+    }
+    return std::nullopt;
   }
 
   static std::uint64_t hash_of(const base::Bytes& data) {
@@ -100,6 +102,17 @@ class SessionGuard {
     std::uint64_t sequence = 0;
     std::uint64_t hash = 0;
   };
+
+  // Whether `since` is an index that does not exist yet. A follower cannot tell, because it may only lag behind.
+  static bool is_ahead(const Command& command, const raft::RawNode& node) {
+    return command.client != 0 && command.since > std::max<std::uint64_t>(node.last_index().value(), 1) &&
+           node.role() == raft::Role::Leader;
+  }
+  // Such a command is never applied after its session may have expired.
+  static base::Bytes encode_as_oldest(Command command) {
+    command.since = 1;
+    return M::encode(command);
+  }
 
   const Seen* find(std::uint64_t client) const {
     for (const auto* clients : {&recent_, &older_}) {

@@ -1,5 +1,6 @@
 #include "member/startup.h"
 
+#include <algorithm>
 #include <string>
 
 #include "base/text.h"
@@ -35,17 +36,34 @@ base::Result<storage::DurableStorage> open_or_create_log(const raft::Config& con
     return refuse(
         "expected an empty disk at its first start, got a log; leave Options::must_exist true at every later start");
   }
+  if (!options.needs_admission) {
+    return DurableStorage::create(disk, identity, options.wal, options.first,
+                                  DurableStorage::VoteCopy::Keep, storage::kNeedsVoteFile);
+  }
+  const bool may_found = options.first->conf_state.has_voter(config.id) && config.incarnation.is_zero();
+  if (may_found && options.first_start == FirstStart::Unspecified) {
+    return refuse(
+        "Options::first_start: expected FirstStart::Found to begin a new cluster, or FirstStart::Join to replace a "
+        "member of an existing one, got neither");
+  }
+  const bool founds = may_found && options.first_start == FirstStart::Found;
   // An existing cluster may have the number 0, and must be able to take new members.
-  if (options.cluster == 0 && options.needs_admission && Admission::may_found(config, *options.first)) {
+  if (founds && options.cluster == 0) {
     return refuse(
         "Options::cluster: expected a number that only this cluster's members have, got 0; draw one at random for "
         "each new cluster");
   }
+  const auto earlier = AdmissionFile::load(disk);
+  if (!earlier) return earlier.error();
+  const auto names = disk.list();
+  if (!names) return names.error();
+  if ((*earlier && (*earlier)->is_admitted) ||
+      std::binary_search(names->begin(), names->end(), storage::kVoteFileName))
+    return refuse("expected an empty disk at its first start, got the files of a member whose log is lost");
   // First, because a log without this file counts as admitted.
-  if (options.needs_admission) {
-    if (auto status = Admission::create(disk, config, *options.first); !status) return status.error();
-  }
-  return DurableStorage::create(disk, identity, options.wal, options.first);
+  if (auto status = Admission::create(disk, *options.first, founds); !status) return status.error();
+  return DurableStorage::create(disk, identity, options.wal, options.first, DurableStorage::VoteCopy::Keep,
+                                storage::kNeedsVoteFile | storage::kNeedsAdmissionFile);
 }
 
 }  // namespace raftarium::member

@@ -130,6 +130,7 @@ class Core {
   int heartbeat_elapsed() const { return heartbeat_elapsed_; }
   int randomized_election_timeout() const { return randomized_election_timeout_; }
   void set_randomized_election_timeout(int ticks) { randomized_election_timeout_ = ticks; }
+  Refusal may_propose() const;
   Refusal check_conf_change(const ConfChange& change) const;
   [[gnu::cold]] void ignore(const Message& message, Refusal why);
   Observer* observer() const { return observer_; }
@@ -215,7 +216,6 @@ class Core {
   [[gnu::noinline]] int draw_election_timeout();
 
   // proposals.cpp
-  Refusal may_propose() const;
   bool limits_uncommitted() const { return config_.max_uncommitted_size != kNoLimit; }
   Refusal reserve_uncommitted(std::uint64_t bytes);
   void append_no_op();

@@ -61,7 +61,7 @@ struct Progress {
   Index added_at;  // the entry that added it, if the caller named one; older snapshots mean another machine
   std::uint64_t heard = 0;  // number of the newest heartbeat that it answered (read_only.h)
   // With the fix "number_stays": the number of this stay in the configuration, unique within the leader's term, and the
-  // newest heartbeat before it. Members of older releases do not repeat the number of their stay.
+  // newest heartbeat before it.
   std::uint64_t stay = 0;
   std::uint64_t heartbeat_before = 0;
   // With the fix "number_setbacks": how often a rejection has ended Replicate. It wraps.

@@ -17,6 +17,16 @@ bool changes_configuration(const Entries& entries) {
                      [](const Entry& entry) { return entry.type != EntryType::Normal; });
 }
 
+bool is_proposable(const ConfChange& change) {
+  if (!change.is_encodable() || adds_reserved_id(change)) return false;
+  // In the log, the id 0 marks a cancelled change, as in etcd. So this one would commit and add nobody.
+  for (const ConfChangeSingle& one : change.changes) {
+    const bool adds = one.type == ConfChangeType::AddNode || one.type == ConfChangeType::AddLearnerNode;
+    if (adds && one.node == kNone) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 const char* describe(Role role) {
@@ -64,13 +74,14 @@ const char* describe(Refusal refusal) {
       "it is from a member of another cluster",
       "it is addressed to another member",
       "this member is new, and the others have not admitted it yet",
-      "more than half of the voters would be new or silent; add new members as learners first",
+      "the majority would depend on new voters that do not answer; start them first",
       "this member has stopped",
       "this client has used this sequence number for another command; draw client ids at random",
       "this client has used a higher sequence number, so only an earlier attempt can have taken effect",
       "the session may have expired, so only an earlier attempt can have taken effect; give each new "
       "command `since`, an index that was applied before its first attempt",
       "this client has used this sequence number, but this member cannot tell for which command; ask another",
+      "the voters that answer would not be a majority after this change; start or remove the others first",
   };
   return kTexts.at(static_cast<std::size_t>(refusal));
 }
@@ -173,13 +184,14 @@ Refusal RawNode::propose(std::span<base::Bytes> batch) {
   return raft_->propose(batch);
 }
 
+Refusal RawNode::check_conf_change(const ConfChange& change) const {
+  if (!is_proposable(change)) return Refusal::BadConfChange;
+  const Refusal refusal = raft_->check_conf_change(change);
+  return refusal != Refusal::None ? refusal : raft_->may_propose();
+}
+
 Refusal RawNode::propose_conf_change(const ConfChange& change) {
-  if (!change.is_encodable() || adds_reserved_id(change)) return Refusal::BadConfChange;
-  // In the log, the id 0 marks a cancelled change, as in etcd. So this one would commit and add nobody.
-  for (const ConfChangeSingle& one : change.changes) {
-    const bool adds = one.type == ConfChangeType::AddNode || one.type == ConfChangeType::AddLearnerNode;
-    if (adds && one.node == kNone) return Refusal::BadConfChange;
-  }
+  if (!is_proposable(change)) return Refusal::BadConfChange;
   if (role() == Role::Leader && !raft_->config().disable_conf_change_validation) {
     // Refuse the change here instead of silently turning it into a no-op (etcd-io/raft 80, 354).
     if (const Refusal refusal = raft_->check_conf_change(change); refusal != Refusal::None) {

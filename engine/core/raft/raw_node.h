@@ -135,15 +135,16 @@ enum class Refusal : std::uint8_t {
   ConfChangeOutdated,  // a forwarded change that was proposed before the last change took effect
   NotLeader,           // without DialectOption::ForwardRequests: ask RawNode::leader() instead
   // Only a member::BasicMember gives these.
-  OtherCluster,       // a message from a member of another cluster
-  OtherMember,        // a message for another member
-  NotAdmitted,        // this member is new, and the others have not admitted it yet
-  TooManyNewVoters,   // a change that leaves too few voters who could admit the new ones
-  Stopped,            // after a disk error, or at an entry that cannot be decoded
-  SequenceInUse,      // the session has applied another command with this sequence number
-  SequencePassed,     // the session has applied a later command
-  SessionExpired,     // the command may have been applied before its session expired
-  SessionUnverified,  // a snapshot has applied this sequence number, but does not say with which command
+  OtherCluster,         // a message from a member of another cluster
+  OtherMember,          // a message for another member
+  NotAdmitted,          // this member is new, and the others have not admitted it yet
+  TooManyNewVoters,     // a change whose majority would depend on new voters that have fallen silent
+  Stopped,              // after a disk error, or at an entry that cannot be decoded
+  SequenceInUse,        // the session has applied another command with this sequence number
+  SequencePassed,       // the session has applied a later command
+  SessionExpired,       // the command may have been applied before its session expired
+  SessionUnverified,    // a snapshot has applied this sequence number, but does not say with which command
+  TooFewRunningVoters,  // a change after which the servers that run would not be a majority
 };
 const char* describe(Refusal refusal);
 
@@ -377,6 +378,8 @@ class RawNode {
   // then refuses it, only the leader's observer learns that (ConfChangeRefused), and a no-op takes the place of the
   // change, as in etcd. So the caller must watch whether the change is applied.
   Refusal propose_conf_change(const ConfChange& change);
+  // What a leader's propose_conf_change() would return now, apart from the limit for uncommitted entries.
+  Refusal check_conf_change(const ConfChange& change) const;
   // Returns the configuration after the change. REQUIRES: the entry is committed and in order.
   //
   // `at` is the entry's index. With it, members that the change adds get no older snapshot. Without it, as in etcd, a

@@ -408,7 +408,7 @@ struct Message {
   NodeId to{};
   NodeId from{};
   Term term{};      // 0 for local messages, proposals and reads
-  Term log_term{};  // of the entry at `index`
+  Term log_term{};  // of the entry at `index`; in a member::BasicMember's MsgHeartbeat, at `commit`
   Index index{};    // MsgApp: the entry before `entries`; otherwise depends on the type
   Index commit{};
   NodeId vote{};

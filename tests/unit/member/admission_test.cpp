@@ -107,21 +107,75 @@ TEST_CASE(
   EXPECT(cluster[2].step(heartbeat) == raft::Refusal::Malformed);
 }
 
-TEST_CASE("a cluster that began without admission serves members whose messages name no cluster") {
-  Programs cluster;
-  cluster.options.needs_admission = false;
-  cluster.loses = [](raft::Message& message) {
-    if (message.from == raft::NodeId(2)) message.cluster = 0;
-    EXPECT_FALSE((message.to == raft::NodeId(2) && message.type == raft::MessageType::MsgAdmission));
-    return false;
-  };
-  cluster.found(3);
-  cluster.options.needs_admission = true;
-  cluster.start_new(4);
-  cluster.add(4);
-  cluster.stop(3);
-  EXPECT(cluster.put(1, "x", "1"));
-  EXPECT(cluster.get(4, "x") == "1");
+TEST_CASE("a cluster begins although a founder gets another disk, at whichever message") {
+  for (const Id count : {2U, 3U, 5U}) {
+    for (Id replaced = 1; replaced <= count; ++replaced) {
+      for (Id delivered = 0; delivered < 4 * count * count; delivered += count == 5 ? 3 : 1) {
+        INFO(count, " founders, member ", replaced, " after ", delivered, " messages");
+        Programs cluster;
+        cluster.options.first = first_with(ids_up_to(count));
+        Id sent = 0;
+        cluster.loses = [&](const raft::Message&) { return sent++ >= delivered; };
+        for (Id id = 1; id <= count; ++id) cluster.start_new(id);
+        cluster.tick(1);
+        cluster.start_new(replaced);
+        cluster.tick(1);
+        // The others may see the new disk before they hear from each other, and restart in between.
+        cluster.loses = [&](const raft::Message& message) { return message.from.value() != replaced; };
+        cluster.tick(2);
+        for (Id id = 1; id <= count; ++id) {
+          cluster.stop(id);
+          cluster.start(id);
+        }
+        cluster.heal();
+        cluster.tick(kLongWait);
+        REQUIRE(cluster.leader() != 0);
+        EXPECT(cluster.put(cluster.leader(), "x", "1"));
+        EXPECT(cluster.get(replaced, "x") == "1");
+      }
+    }
+  }
+}
+
+TEST_CASE("a voter of Options::first must say whether it founds or joins") {
+  for (const Id count : {1U, 3U}) {
+    Programs cluster;
+    cluster.options.first = first_with(ids_up_to(count));
+    cluster.options.first_start = FirstStart::Unspecified;
+    EXPECT(mentions(cluster.try_start(1, true).error().message, "Options::first_start: expected"));
+    EXPECT(cluster.programs[1].disk.names().empty());
+    EXPECT(cluster.try_start(4, true).ok());
+    cluster.adjust = [](raft::Config& config, Options&) { config.incarnation = raft::Epoch(1); };
+    cluster.start_new(1);
+    cluster.tick(kLongWait);
+    EXPECT_FALSE(cluster[1].is_admitted());
+  }
+}
+
+TEST_CASE("the replacements of all founders found no second cluster") {
+  for (const Id count : {1U, 2U, 3U}) {
+    INFO(count, " founders");
+    Programs cluster(count);
+    REQUIRE(cluster.put(1, "x", "paid"));
+    cluster.options.first_start = FirstStart::Join;
+    for (const Id id : {4U, 5U, 6U}) {
+      cluster.start_new(id);
+      cluster.add(id);
+    }
+    for (Id id = count; id >= 1; --id) cluster.remove(id);
+    for (Id id = 1; id <= count; ++id) cluster.start_new(id);
+    cluster.tick(kLongWait);
+    for (Id id = 1; id <= count; ++id) {
+      // Only the first start counts.
+      cluster.options.first_start = FirstStart::Found;
+      cluster.stop(id);
+      cluster.start(id);
+    }
+    cluster.tick(kLongWait);
+    EXPECT(mentions(cluster.write(1, {.key = "x", .value = "other"}).why, "until the leader has added it"));
+    cluster.add(1);
+    EXPECT(cluster.get(1, "x") == "paid");
+  }
 }
 
 TEST_CASE("a member that began from another state is not admitted") {
@@ -240,42 +294,77 @@ TEST_CASE("a second first start on a wiped disk loses no write") {
 }
 
 TEST_CASE("a voter that the majority needs is admitted even without a leader") {
-  for (const Id count : {1U, 3U}) {
+  for (const Id count : {2U, 4U}) {
     Programs cluster(count);
     REQUIRE(cluster.put(1, "x", "1"));
-    if (count == 3) cluster.stop(3);
-    cluster.add(count + 1);
-    cluster.stop(1);
-    cluster.start(1);
+    if (count == 4) cluster.stop(3);
+    cluster.stop(count);
     cluster.tick(kLongWait);
     REQUIRE(cluster.leader() == 0);
-    cluster.start_new(count + 1);
+    cluster.start_new(count);
     cluster.tick(kLongWait);
-    EXPECT(cluster.get(count + 1, "x") == "1");
+    EXPECT(cluster.get(count, "x") == "1");
   }
 }
 
 TEST_CASE("a new voter helps to elect a leader, whenever the one that admits it fails") {
-  for (int sent = 0; sent < 24; ++sent) {
-    INFO("after ", sent, " messages");
-    Programs cluster(3);
-    cluster.add(4);
-    cluster.start_new(4);
-    // The leader takes a write that reaches no follower.
-    int count = 0;
-    cluster.loses = [&](const raft::Message& message) {
-      if (message.to == raft::NodeId(1) && count++ == sent) cluster[1].submit({.key = "lost"});
-      return message.from == raft::NodeId(1) && message.type == raft::MessageType::MsgApp;
-    };
-    cluster.tick(3);
-    cluster.stop(1);
-    cluster.heal();
-    cluster.tick(4 * kLongWait);
-    EXPECT(cluster.leader() != 0);
+  for (const Id count : {2U, 3U}) {
+    for (int sent = 0; sent < 40; ++sent) {
+      INFO(count, " voters, after ", sent, " messages");
+      Programs cluster(count);
+      cluster.start_new(4);
+      // The leader takes a write that reaches no follower.
+      int count_so_far = 0;
+      cluster.loses = [&](const raft::Message& message) {
+        if (message.to == raft::NodeId(1) && count_so_far++ == sent) cluster[1].submit({.key = "lost"});
+        return count_so_far > sent && message.from == raft::NodeId(1) &&
+               message.type == raft::MessageType::MsgApp;
+      };
+      cluster.add(4);
+      const bool has_majority = count == 3 || cluster[2].node().conf_state().has_voter(raft::NodeId(4));
+      cluster.stop(1);
+      cluster.heal();
+      cluster.tick(4 * kLongWait);
+      EXPECT((cluster.leader() != 0 || !has_majority));
+    }
   }
 }
 
-TEST_CASE("the replacement of a sole founder joins if it was told to, and otherwise stops") {
+TEST_CASE("a new disk takes a lower vote floor if its sponsor dies with an uncommitted entry") {
+  for (const Id count : {3U, 4U}) {
+    INFO(count, " voters");
+    Programs cluster(count);
+    REQUIRE(cluster.put(1, "x", "paid"));
+    for (Id id = 2; id <= count; ++id) cluster.stop(id);
+    REQUIRE_FALSE(cluster.put(1, "y", "uncommitted"));
+    cluster.start(2);
+    cluster.start_new(count);
+    cluster.loses = [](const raft::Message& message) {
+      return message.type == raft::MessageType::MsgPreVoteResp || message.type == raft::MessageType::MsgApp;
+    };
+    cluster.tick(kLongWait);
+    REQUIRE(cluster[count].is_admitted());
+    cluster.stop(1);
+    if (count == 4) cluster.start(3);
+    cluster.heal();
+    cluster.tick(kLongWait);
+    // Of three, member 1 and the lost disk may have committed that entry.
+    EXPECT(cluster.get(count, "x") == (count == 4 ? "paid" : "(no answer)"));
+    EXPECT(mentions(cluster[count].problem(), "votes only for a log that has entry") == (count == 3));
+  }
+}
+
+TEST_CASE("a member without a leader says whom it misses") {
+  Programs cluster(5);
+  EXPECT(cluster[2].problem() == "");
+  for (const Id id : {1U, 4U, 5U}) cluster.stop(id);
+  cluster.tick(kLongWait);
+  EXPECT(cluster[2].problem().starts_with("there is no leader, and this member waits for an election"));
+  EXPECT(mentions(cluster[2].problem(), "4 and 5 for an election timeout"));
+  EXPECT(cluster.write(2, {.key = "x"}).why == cluster[2].problem());
+}
+
+TEST_CASE("the replacement of a sole founder joins if it was told to, and stops if it was told to found") {
   Programs cluster(1);
   for (const Id id : {2U, 3U}) {
     cluster.start_new(id);
@@ -288,9 +377,7 @@ TEST_CASE("the replacement of a sole founder joins if it was told to, and otherw
   cluster.start_new(1);
   cluster.add(1);
   EXPECT(mentions(cluster[1].problem(), "has founded a cluster alone"));
-  cluster.adjust = [](raft::Config& config, Options& options) {
-    if (!options.must_exist) config.incarnation = raft::Epoch(1);
-  };
+  cluster.options.first_start = FirstStart::Join;
   cluster.start_new(1);
   cluster.stop(1);
   cluster.start(1);
@@ -318,25 +405,6 @@ TEST_CASE("a member with another first state is admitted only if a snapshot will
     cluster.tick(kLongWait);
     EXPECT(cluster.get(2, "x") == (index < 2 ? "one" : "(no answer)"));
   }
-}
-
-TEST_CASE("a change is refused if nobody could admit its new voters") {
-  using Type = raft::ConfChangeType;
-  Programs cluster(1);
-  const raft::ConfChange both{
-      .changes = {{Type::AddNode, raft::NodeId(2)}, {Type::AddNode, raft::NodeId(3)}}};
-  EXPECT(cluster[1].propose_conf_change(both) == raft::Refusal::TooManyNewVoters);
-  for (const Id id : {2U, 3U}) {
-    cluster.start_new(id);
-    REQUIRE(cluster.change(1, Type::AddLearnerNode, id) == raft::Refusal::None);
-  }
-  EXPECT(cluster[1].propose_conf_change(both) == raft::Refusal::None);
-  cluster.tick(3);
-  raft::ConfChange many;
-  for (Id id = 4; id <= 7; ++id) many.changes.push_back({Type::AddNode, raft::NodeId(id)});
-  EXPECT(cluster[2].propose_conf_change(many) == raft::Refusal::None);  // forwarded
-  cluster.tick(3);
-  EXPECT(cluster[1].node().conf_state().voters.size() == 3);
 }
 
 TEST_CASE("the former peers of a member that is forced alone belong to another cluster") {

@@ -93,6 +93,27 @@ TEST_CASE("a snapshot does not acknowledge a waiting write by its sequence numbe
   EXPECT(cluster.programs[3].output.finished[0].end == RequestEnd::Unknown);
 }
 
+TEST_CASE("a first write with a correct `since` commits through a follower that lags behind") {
+  for (const std::uint64_t lag : {1U, 50U, 10'020U}) {
+    INFO(lag, " entries behind");
+    Programs cluster(3);
+    const std::uint64_t clients = kv::kMaxSessions + 20;
+    for (std::uint64_t client = 1; client <= clients; ++client) {
+      if (client == clients - lag + 1) {
+        cluster.settle();
+        cluster.split({2});
+      }
+      REQUIRE(cluster[1].propose(session_put(client, 1, "z")) == raft::Refusal::None);
+    }
+    cluster.settle();
+    cluster.heal();
+    kv::Command command = session_put(20'000, 1, "first");
+    command.since = cluster[1].applied().value();
+    REQUIRE(cluster[2].node().last_index() + lag == cluster[1].applied());
+    EXPECT(cluster.write(2, command).end == RequestEnd::Committed);
+  }
+}
+
 TEST_CASE("a retry without `since` is not applied again after its session has expired") {
   Programs cluster(1);
   cluster.write(1, session_put(1, 1, "y"));

@@ -127,11 +127,11 @@ TEST_CASE("a snapshot just above 64 MiB is installed from a message, and then st
   storage::MemoryDisk disk;
   BasicMember<Large> learner = start<Large>(kTwo, disk);
   const raft::Snapshot snapshot{Index(9), Term(1), {{kOne}, {kTwo}}, base::Bytes(std::string(kBytes, 'x'))};
-  learner.step({.type = MessageType::MsgSnap,
-                .to = kTwo,
-                .from = kOne,
-                .term = Term(1),
-                .snapshot = std::make_shared<const raft::Snapshot>(snapshot)});
+  learner.step(marked({.type = MessageType::MsgSnap,
+                       .to = kTwo,
+                       .from = kOne,
+                       .term = Term(1),
+                       .snapshot = std::make_shared<const raft::Snapshot>(snapshot)}));
   BasicOutput<Large> output;
   work(learner, output);
   REQUIRE_FALSE(learner.failure().has_value());

@@ -49,6 +49,14 @@ inline Options options_for(const std::vector<NodeId>& voters, Options options = 
   return options;
 }
 
+// A made-up message as a peer of a member with options_for() would send it.
+inline raft::Message marked(raft::Message message) {
+  base::Hasher hasher;
+  hasher.add(Options().cluster);
+  message.cluster = hasher.digest();
+  return message;
+}
+
 inline Options for_restart(Options options) {
   options.must_exist = true;
   return options;

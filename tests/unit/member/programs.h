@@ -25,6 +25,12 @@ inline std::shared_ptr<const raft::Snapshot> first_with(const std::vector<std::u
   return std::make_shared<const raft::Snapshot>(std::move(first));
 }
 
+inline std::vector<std::uint64_t> ids_up_to(std::uint64_t count) {
+  std::vector<std::uint64_t> ids;
+  for (std::uint64_t id = 1; id <= count; ++id) ids.push_back(id);
+  return ids;
+}
+
 class Programs {
  public:
   using Id = std::uint64_t;
@@ -40,10 +46,8 @@ class Programs {
   explicit Programs(Id count) { found(count); }
 
   void found(Id count) {
-    std::vector<Id> ids;
-    for (Id id = 1; id <= count; ++id) ids.push_back(id);
-    options.first = first_with(ids);
-    for (const Id id : ids) start_new(id);
+    options.first = first_with(ids_up_to(count));
+    for (Id id = 1; id <= count; ++id) start_new(id);
     (*this)[1].campaign();
     settle();
     REQUIRE(leader() == 1);
@@ -139,7 +143,10 @@ class Programs {
   std::int64_t now_us = 0;
   std::map<Id, Program> programs;
   std::set<Id> paused;  // they get neither ticks nor messages
-  Options options{.first = first_with({1, 2, 3}), .cluster = 42, .wal = {.segment_bytes = 1U << 16U}};
+  Options options{.first = first_with({1, 2, 3}),
+                  .cluster = 42,
+                  .wal = {.segment_bytes = 1U << 16U},
+                  .first_start = FirstStart::Found};
   std::function<void(raft::Config&, Options&)> adjust = [](raft::Config&, Options&) {};
   // May also change the message.
   std::function<bool(raft::Message&)> loses = [](raft::Message&) { return false; };

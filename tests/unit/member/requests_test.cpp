@@ -60,8 +60,13 @@ std::int64_t lease_length(std::int64_t tick_length) {
 TEST_CASE("a lease ends by elapsed time, however late the ticks are") {
   for (const std::int64_t tick_length : {50, 58, 200, 1000}) {
     CAPTURE(tick_length);
-    EXPECT(lease_length(tick_length) == 9 * 50);
+    EXPECT(lease_length(tick_length) == 9 * 40);
   }
+}
+
+TEST_CASE("a lease ends before the followers' promise, even if chrony slews both clocks") {
+  // A slow leader's microsecond takes 1 / 0.917 of a real one, and a fast follower's 1 / 1.083.
+  EXPECT(lease_length(50) * 1083 < LeaseClock(10, 50).lease_us() * 917);
 }
 
 }  // namespace
@@ -525,14 +530,14 @@ TEST_CASE("a new process takes no late answer to a read of the one before it, wi
   REQUIRE(again.ok());
   trio[kOne].tick();
   for (const raft::Message& message : pump(trio[kOne]).messages) {
-    if (message.to == kThree) again->step(message);
+    if (message.to == kThree) again->step(marked(message));
   }
   again->read(kLinearizable, {.from = "x"});
   REQUIRE(find(pump(*again), MessageType::MsgReadIndex) != nullptr);
   raft::Message late{.type = MessageType::MsgReadIndexResp, .to = kThree, .from = kOne, .term = Term(1)};
   late.index = Index(1);
   late.context = find(question, MessageType::MsgReadIndex)->context;
-  again->step(late);
+  again->step(marked(late));
   EXPECT(pump(*again).answers.empty());
 }
 

@@ -108,7 +108,7 @@ class Registers {
     settle();
   }
   void deliver(const Message& message) {
-    (*this)[message.to].step(message);
+    (*this)[message.to].step(marked(message));
     settle();
   }
   std::string read(NodeId id, ReadMode mode = ReadMode::Linearizable) {
@@ -213,12 +213,12 @@ TEST_CASE("a candidate's timer starts when its vote requests leave") {
 TEST_CASE("a membership change is reported only once a power failure cannot undo it") {
   Registers cluster;
   cluster.campaign(kOne);
-  cluster.isolate(kOne);
-  cluster.change(kOne, Change::RemoveNode, kThree);
+  cluster.holds = [](const Message& m) { return !m.entries.empty() && m.entries.back().index == Index(4); };
+  cluster.change(kOne, Change::RemoveNode, kThree);  // entry 3 is the leader's probe
   cluster.server(kOne).stalled = true;
   cluster.heal();
   cluster.tick(1);
-  REQUIRE(cluster[kOne].node().commit() == Index(3));
+  REQUIRE(cluster[kOne].node().commit() == Index(4));
   EXPECT(cluster.server(kOne).seen.configurations.empty());
   const auto ticket = cluster[kOne].begin_sync();
   EXPECT_FALSE(cluster[kOne].force_alone().ok());
@@ -250,7 +250,9 @@ TEST_CASE("a late copy of a forwarded removal does not remove the member again")
 TEST_CASE("a new machine neither votes nor campaigns in its predecessor's place") {
   for (const NodeId candidate : {kTwo, kThree}) {
     const auto second_leader = [&](Fixes fixes) {
-      Registers cluster(fixes);
+      raft::Config config;
+      config.disable_conf_change_validation = true;  // or the leader would not remove S3 while S2 is silent
+      Registers cluster(fixes, config);
       cluster.isolate(kTwo);
       cluster.campaign(kOne);
       cluster.change(kOne, Change::RemoveNode, kThree);
@@ -309,7 +311,7 @@ TEST_CASE("a late rejection with a higher term does not release a follower from 
                        .to = kTwo,
                        .from = kThree,
                        .term = Term(2)});
-      const raft::Refusal refusal = cluster[kTwo].step(vote_request(kThree, kTwo, Term(2), {}));
+      const raft::Refusal refusal = cluster[kTwo].step(marked(vote_request(kThree, kTwo, Term(2), {})));
       EXPECT((refusal == raft::Refusal::LeaderLease) == (fixes == Fixes::all()));
     });
   };

@@ -1,0 +1,43 @@
+#include "member/contacts.h"
+
+#include <algorithm>
+
+#include "base/strings.h"
+#include "base/text.h"
+
+namespace raftarium::member {
+
+using raft::NodeId;
+
+std::string name_members(const std::vector<NodeId>& ids) {
+  std::vector<std::string> numbers;
+  numbers.reserve(ids.size());
+  for (const NodeId id : ids) numbers.push_back(base::text(id));
+  return (ids.size() == 1 ? "member " : "members ") + base::listed(numbers);
+}
+
+void Contacts::tick() {
+  ++now_;
+  std::erase_if(heard_at_, [&](const auto& heard) { return is_long_ago(heard.second); });
+}
+
+bool Contacts::is_silent(NodeId peer) const {
+  return std::none_of(heard_at_.begin(), heard_at_.end(),
+                      [&](const auto& heard) { return heard.first == peer; });
+}
+
+std::string Contacts::explain_wait(const raft::RawNode& node) const {
+  const raft::ConfState members = node.conf_state();
+  if (!members.has_voter(node.id()))
+    return "this member is not a voter, so it waits for the others to elect one";
+  std::vector<NodeId> silent = members.voters;
+  for (const NodeId id : members.voters_outgoing) {
+    if (!raft::contains(silent, id)) silent.push_back(id);
+  }
+  std::erase_if(silent, [&](NodeId id) { return id == node.id() || !is_silent(id); });
+  return "this member waits for an election, which needs a majority of the voters" +
+         (silent.empty() ? ""
+                         : ". It has not heard from " + name_members(silent) + " for an election timeout");
+}
+
+}  // namespace raftarium::member

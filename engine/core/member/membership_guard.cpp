@@ -1,0 +1,158 @@
+#include "member/membership_guard.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::member {
+
+using raft::NodeId;
+using raft::Refusal;
+
+namespace {
+
+bool names(const raft::ConfChange& change, NodeId id) {
+  return std::any_of(change.changes.begin(), change.changes.end(),
+                     [&](const raft::ConfChangeSingle& one) { return one.node == id; });
+}
+
+bool has_replied(const raft::RawNode& leader, NodeId peer) { return leader.match(peer) > raft::Index(); }
+
+std::vector<NodeId> new_voters_of(const raft::ConfChange& change, const raft::RawNode& leader) {
+  const std::vector<NodeId> before = leader.conf_state().voters;
+  std::vector<NodeId> added = voters_after(change, before);
+  std::erase_if(added, [&](NodeId id) { return raft::contains(before, id); });
+  return added;
+}
+
+// Refuses a change that is known to be in vain. A new voter that has never replied may still be starting.
+Refusal check_running(const raft::ConfChange& change, const raft::RawNode& leader,
+                      const Contacts& contacts) {
+  const std::vector<NodeId> added = new_voters_of(change, leader);
+  std::vector<NodeId> silent = voters_after(change, leader.conf_state().voters);
+  const std::size_t voters = silent.size();
+  std::erase_if(silent, [&](NodeId id) {
+    return id == leader.id() || !contacts.is_silent(id) ||
+           (raft::contains(added, id) && !has_replied(leader, id));
+  });
+  if (2 * silent.size() < voters) return Refusal::None;
+  return std::find_first_of(silent.begin(), silent.end(), added.begin(), added.end()) != silent.end()
+             ? Refusal::TooManyNewVoters
+             : Refusal::TooFewRunningVoters;
+}
+
+}  // namespace
+
+std::vector<NodeId> voters_after(const raft::ConfChange& change, std::vector<NodeId> voters) {
+  for (const raft::ConfChangeSingle& one : change.changes) {
+    if (one.type == raft::ConfChangeType::UpdateNode || one.node == raft::kNone) continue;
+    std::erase(voters, one.node);
+    if (one.type == raft::ConfChangeType::AddNode) voters.push_back(one.node);
+  }
+  return voters;
+}
+
+Refusal MembershipGuard::propose(const raft::ConfChange& change, raft::RawNode& leader,
+                                 const Contacts& contacts) {
+  if (leader.check_conf_change(change) != Refusal::None)
+    return leader.propose_conf_change(change);  // says why
+  for (const Held& held : held_) {
+    if (!lets_pass(held, change, leader, contacts)) return Refusal::ConfChangePending;
+  }
+  const std::vector<NodeId> before = leader.conf_state().voters;
+  const std::vector<NodeId> after = voters_after(change, before);
+  const bool changes_voters =
+      !std::is_permutation(before.begin(), before.end(), after.begin(), after.end());
+  const Refusal refusal =
+      changes_voters ? check_running(change, leader, contacts) : leader.propose_conf_change(change);
+  if (refusal != Refusal::None) return refusal;
+  // The newest word about a server counts.
+  for (const raft::ConfChangeSingle& one : change.changes)
+    std::erase_if(held_, [&](const Held& held) { return names(held.change, one.node); });
+  if (!changes_voters) return Refusal::None;
+  std::vector<NodeId> to_add = new_voters_of(change, leader);
+  // A silent learner is added again, because the context may correct its address.
+  std::erase_if(to_add, [&](NodeId id) {
+    return leader.match(id).has_value() && (change.context.empty() || !contacts.is_silent(id));
+  });
+  held_.push_back({change, leader.term(), contacts.now(), std::move(to_add)});
+  return Refusal::None;
+}
+
+bool MembershipGuard::lets_pass(const Held& held, const raft::ConfChange& next, const raft::RawNode& leader,
+                                const Contacts& contacts) {
+  const std::vector<NodeId> awaited = awaited_by(held, leader);
+  return next != held.change && contacts.is_long_ago(held.since) &&
+         std::any_of(awaited.begin(), awaited.end(),
+                     [&](NodeId id) { return contacts.is_silent(id) || names(next, id); });
+}
+
+std::vector<NodeId> MembershipGuard::awaited_by(const Held& held, const raft::RawNode& leader) {
+  const bool is_probing = !held.probe.is_zero();
+  const auto has_probe = [&](NodeId id) {
+    return id == leader.id() || (is_probing && leader.match(id) >= held.probe);
+  };
+  std::vector<NodeId> awaited = new_voters_of(held.change, leader);
+  const bool waits_for_replies =
+      !std::all_of(awaited.begin(), awaited.end(), [&](NodeId id) { return has_replied(leader, id); });
+  std::erase_if(awaited,
+                [&](NodeId id) { return waits_for_replies ? has_replied(leader, id) : has_probe(id); });
+  if (!awaited.empty()) return awaited;
+  awaited = voters_after(held.change, leader.conf_state().voters);
+  const std::size_t voters = awaited.size();
+  std::erase_if(awaited, has_probe);
+  if (2 * awaited.size() < voters) awaited.clear();
+  return awaited;
+}
+
+std::optional<Refusal> MembershipGuard::step(Held& held, raft::RawNode& node, const Contacts& contacts) {
+  if (node.role() != raft::Role::Leader || node.term() != held.term) return Refusal::NotLeader;
+  Refusal refusal = node.check_conf_change(held.change);
+  if (refusal == Refusal::ConfChangePending || refusal == Refusal::MustLeaveJointFirst ||
+      refusal == Refusal::LeaderTransferring)
+    return std::nullopt;
+  if (refusal == Refusal::None) refusal = check_running(held.change, node, contacts);
+  if (refusal != Refusal::None) return refusal;
+  if (!held.to_add.empty()) {
+    const raft::ConfChange learner{.changes = {{raft::ConfChangeType::AddLearnerNode, held.to_add.front()}},
+                                   .context = held.change.context,
+                                   .v1 = held.change.v1};
+    refusal = node.propose_conf_change(learner);
+    if (refusal != Refusal::None) return refusal;
+    held.to_add.erase(held.to_add.begin());
+    return std::nullopt;
+  }
+  if (awaited_by(held, node).empty()) return node.propose_conf_change(held.change);
+  // The probe follows the replies, so that it is beyond each new voter's vote floor (admission.h).
+  const std::vector<NodeId> added = new_voters_of(held.change, node);
+  const bool may_probe = held.probe.is_zero() && std::all_of(added.begin(), added.end(), [&](NodeId id) {
+                           return has_replied(node, id);
+                         });
+  if (may_probe && node.propose(base::Bytes()) == Refusal::None) held.probe = node.last_index();
+  return std::nullopt;
+}
+
+void MembershipGuard::advance(raft::RawNode& node, const Contacts& contacts,
+                              std::vector<raft::Event>& events) {
+  for (auto held = held_.begin(); held != held_.end();) {
+    const std::optional<Refusal> end = step(*held, node, contacts);
+    if (end && *end != Refusal::None) {
+      events.push_back({.kind = raft::Event::Kind::ConfChangeRefused,
+                        .node = node.id(),
+                        .term = node.term(),
+                        .refusal = *end});
+    }
+    held = end ? held_.erase(held) : held + 1;
+  }
+}
+
+std::string MembershipGuard::problem(const raft::RawNode& node, const Contacts& contacts) const {
+  for (const Held& held : held_) {
+    const std::vector<NodeId> awaited = awaited_by(held, node);
+    if (awaited.empty() || !contacts.is_long_ago(held.since)) continue;
+    return "a change of the voters waits for " + name_members(awaited) +
+           " to catch up. Until then a new voter is a learner. Check that it runs, and its address, or remove it";
+  }
+  return {};
+}
+
+}  // namespace raftarium::member
