@@ -142,7 +142,7 @@ def test_a_new_machine_replaces_a_member(machines):
     incarnations = []
     for machine in ("old", "new"):
         machines.start(4)
-        incarnations.append(int((machines.folder(4) / "S4.starts").read_text().split()[1]))
+        incarnations.append(json.loads(machines.ask(1, "GET", "/members?id=4")[1])["incarnation"])
         machines.change(1, "POST", 4)
         assert eventually(lambda: machines.voters(4) == [1, 2, 3, 4])
         for key in (f"/kv/{machine}{number}" for number in range(3)):
@@ -374,3 +374,65 @@ def test_a_failed_first_start_says_how_to_start_over(machines):
     # The other two may have been admitted in time. Then they can remove it.
     if "start over" not in error:
         machines.change(1, "DELETE", 3)
+
+
+def test_a_voter_that_does_not_run_costs_no_majority(machines):
+    machines.plan(3, 5)
+    machines.start(1, 2, 3)
+    machines.write(1, "1")
+    machines.kill(3)
+    machines.write(1, "2")
+    leader = machines.status(1)["leader"]
+    assert machines.ask(leader, "POST", "/members?id=4")[0] == 202
+    assert eventually(lambda: "waits for member 4 to catch up" in machines.status(leader).get("problem", ""))
+    assert machines.voters(leader) == [1, 2, 3]
+    status, why = machines.ask(leader, "DELETE", f"/members?id={3 - leader}")
+    assert status == 503 and "would not be a majority" in why
+    machines.write(leader, "3")
+    machines.start(4)
+    assert eventually(lambda: machines.voters(leader) == [1, 2, 3, 4])
+
+
+@pytest.mark.parametrize("name", ["member.machine", "member.vote"])
+def test_a_sole_member_that_has_lost_a_file_is_refused_and_can_be_forced(machines, name):
+    machines.plan(1, 1)
+    machines.start(1)
+    machines.write(1, "1")
+    machines.kill(1)
+    (machines.folder(1) / "S1" / name).unlink()
+    assert name in machines.refusal(1)
+    machines.force(1)
+    machines.start(1)
+    assert eventually(lambda: machines.ask(1, "GET", "/kv/x") == (200, "1"))
+
+
+def test_forcing_keeps_a_copy_that_still_works(machines):
+    def files(folder):
+        return {file.name: file.read_bytes() for file in (folder / "S1").iterdir() if file.name != "lock"}
+
+    machines.plan(3, 3)
+    machines.start(1, 2, 3)
+    machines.write(1, "1")
+    machines.kill(1, 2, 3)
+    folder = machines.folder(1)
+    before = files(folder)
+    for _ in range(2):
+        subprocess.run(machines.cluster.command("--member", 1, "--force-new-cluster", data=folder), check=True)
+    assert files(folder / "before-force-1") == before != files(folder / "before-force-2")
+    folder.rename(folder.with_name("forced"))
+    folder.with_name("forced").joinpath("before-force-1").rename(folder)
+    machines.start(1, 2)
+    assert eventually(lambda: machines.ask(1, "GET", "/kv/x") == (200, "1"))
+
+
+def test_the_replacement_of_a_forced_member_founds_no_second_cluster(machines):
+    machines.plan(1, 1)
+    machines.start(1)
+    machines.write(1, "1")
+    machines.kill(1)
+    machines.force(1)
+    shutil.rmtree(machines.folder(1) / "S1")
+    (machines.folder(1) / "S1.starts").write_text("")
+    machines.start(1)
+    assert "waits until it hears from member 2 and member 3" in machines.status(1)["problem"]
+    assert machines.ask(1, "PUT", "/kv/x", "2")[0] == 503

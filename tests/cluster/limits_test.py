@@ -196,7 +196,7 @@ def test_idle_clients_and_members_make_room(member, connect):
     assert eventually(lambda: count_open(peers) <= 29) and not is_closed(peers[-1])
 
 
-@pytest.mark.parametrize("word, size", [("raftarium", 96 * MIB + 1), ("raftarium-snapshot", MIB + 1)])
+@pytest.mark.parametrize("word, size", [("raftarium", 8 * MIB + 1), ("raftarium-snapshot", MIB + 1)])
 def test_an_oversized_frame_ends_its_connection(member, connect, word, size):
     peer = connect(member_port(member), greeting(member, word) + struct.pack("<I", size))
     assert eventually(lambda: is_closed(peer))
@@ -254,9 +254,9 @@ def test_unread_replies_share_a_limit_of_memory(cluster, connect):
 
 
 def test_unfinished_messages_share_a_limit_of_memory(member, connect):
-    begun = greeting(member) + struct.pack("<I", 96 * MIB) + bytes(70 * MIB)
-    peers = [connect(member_port(member), begun) for _ in range(3)]
-    assert eventually(lambda: count_open(peers) == 2)
+    begun = greeting(member) + struct.pack("<I", 8 * MIB) + bytes(7 * MIB)
+    peers = [connect(member_port(member), begun) for _ in range(40)]
+    assert eventually(lambda: 16 <= count_open(peers) <= 256 // 7)
 
 
 def test_the_event_log_is_rotated_and_read_as_one(cluster):

@@ -15,8 +15,8 @@ target_compile_definitions(raftarium_cluster PUBLIC ASIO_STANDALONE ASIO_HAS_CO_
 
 raftarium_executable(
   NAME raftarium-cluster
-  SOURCES admission.cpp api.cpp event_log.cpp http.cpp http_receiver.cpp http_response.cpp introductions.cpp links.cpp
-          main.cpp node.cpp roster.cpp server.cpp supervisor.cpp
+  SOURCES admission.cpp api.cpp backup.cpp event_log.cpp http.cpp http_receiver.cpp http_response.cpp introductions.cpp
+          links.cpp main.cpp node.cpp roster.cpp server.cpp supervisor.cpp
   DEPENDS cluster member storage raft kv base
   EXCEPTIONS)
 target_compile_options(raftarium_cluster PUBLIC ${RAFTARIUM_COROUTINE_FLAGS})

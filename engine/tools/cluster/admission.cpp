@@ -333,10 +333,22 @@ void Admission::end_round() {
     if (!asked.contains(member.node)) return missing_.clear();  // the next round asks it too
     missing_.push_back(member.node);
   }
+  // A forced cluster began with data, so the replacement of its only initial member must not begin it again.
+  const auto is_admitted = [](const Introduction& answer) { return answer.sender.is_admitted; };
+  const bool would_found =
+      plan_.forced != 0 && missing_.empty() && std::none_of(answers.begin(), answers.end(), is_admitted);
+  if (would_found) {
+    for (const auto& [peer, address] : asked) {
+      if (peer != self.id) missing_.push_back(peer);
+    }
+    if (missing_.empty())
+      return stop({base::text("expected the folder that was forced, got an empty one. Check --data. ",
+                              kKeepTheData)});
+  }
 
   const std::uint64_t generation = file_.roster.generation_for(self);
   const bool has_claimed = std::exchange(self.generation, generation) == generation;
-  if (!missing_.empty() && !(may_skip_wait_ && generation == 1)) {
+  if (!missing_.empty() && (would_found || !may_skip_wait_ || generation != 1)) {
     self.generation = 0;
     round_tick_ = ticks_ + kRetryTicks;
   } else if (generation > 1 && is_in_use) {

@@ -6,8 +6,7 @@
 //   caller   a frame (frames.h) with its introduction
 //   peer     a frame with its reply, once it has recorded the introduction
 //
-// The address lets a member with an older configuration, which lacks the new leader, still answer it. Release 5 and
-// older never reply to an introduction, so they get no messages.
+// The address lets a member with an older configuration, which lacks the new leader, still answer it.
 
 #include <optional>
 #include <string>

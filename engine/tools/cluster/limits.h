@@ -40,8 +40,8 @@ inline constexpr std::size_t kMaxTurnedAway = 4;
 
 inline constexpr std::size_t kMaxGreetingBytes = 1024;
 inline constexpr std::chrono::seconds kGreetingDeadline{5};
-// A message, for sender and receiver. Older releases send snapshots of up to 64 MiB inside a message.
-inline constexpr std::size_t kMaxFrameBytes = 96U << 20U;
+// A message, for sender and receiver. The largest has a batch of entries; a snapshot's data travels by itself.
+inline constexpr std::size_t kMaxFrameBytes = 8U << 20U;
 // The message before a snapshot's data, for sender and receiver. It holds little more than the configuration.
 inline constexpr std::size_t kMaxSnapshotFrameBytes = 1U << 20U;
 // Messages queued for a member that does not receive them.

@@ -224,7 +224,7 @@ int main(int argc, char** argv) {
   program.add_flag(
       "--force-new-cluster", forces,
       "The last resort, to restore a backup or if no majority can be started again: makes --member N the only member, "
-      "and exits. Even acknowledged writes can be lost, so use it on a copy of the folder");
+      "and exits. The new cluster can lack acknowledged writes. The member's old files are kept in DIR/before-force-1");
   for (const char* name : {"--members", "--port", "--member"})
     program.get_option(name)->transform(CLI::Validator(raftarium::base::make_decimal, ""));
   try {

@@ -147,6 +147,12 @@ base::Result<std::unique_ptr<Node>> Node::start(const Start& start, storage::Dis
   const auto stored = MachineFile::load(disk);
   auto file = stored ? identify(start, *stored, disk) : stored.error();
   if (!file) return file.error();
+  if (start.starts.had_machine_file && !*stored) {
+    const auto has_log = storage::DurableStorage::exists(disk);
+    if (has_log && *has_log)  // an empty folder gets its own error below
+      return base::Error{
+          base::text("this folder has lost its file ", kMachineFileName, ". ", kKeepTheData)};
+  }
   if (file->forced != start.plan.forced) {
     const auto line = [](std::uint64_t forced) {
       return forced == 0 ? "none" : base::text("\"forced ", forced, '"');
@@ -300,7 +306,9 @@ bool Node::is_long_without_leader() const { return leaderless_ >= kLongTicks; }
 std::string Node::problem() const {
   if (member_->no_room())
     return "waits for disk space, and writes nothing until then: " + member_->no_room()->message;
-  if (std::string why = admission_->problem(); !why.empty() || !is_long_without_leader()) return why;
+  if (std::string why = admission_->problem(); !why.empty()) return why;
+  if (member_->node().role() == raft::Role::Leader) return member_->problem();
+  if (!is_long_without_leader()) return {};
   std::string why = "there is no leader";
   for (const auto& [peer, error] : unreached_) {
     const auto known =

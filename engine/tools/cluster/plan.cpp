@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "cluster/addresses.h"
 #include "cluster/plan_text.h"
+#include "cluster/roster.h"
 #include "cluster/sockets.h"
 #include "storage/posix_disk.h"
 
@@ -177,13 +178,17 @@ Starts starts_of(const Plan& plan, std::uint64_t id) {
   std::ifstream file(plan.directory + "/" + starts_file(id));
   Starts starts{.has_file = file.is_open()};
   if (std::uint32_t count = 0; file >> count) starts.count = count;
-  if (std::uint64_t incarnation = 0; file >> incarnation) starts.incarnation = raft::Epoch(incarnation);
+  std::string word;
+  file >> word;
+  starts.had_machine_file = word == kMachineFileName;
+  if (std::uint64_t incarnation = 0; std::istringstream(word) >> incarnation)
+    starts.incarnation = raft::Epoch(incarnation);
   return starts;
 }
 
-base::Status note_started(const Plan& plan, std::uint64_t id, raft::Epoch incarnation) {
+base::Status note_started(const Plan& plan, std::uint64_t id) {
   if (starts_of(plan, id).has_run()) return {};
-  return write_whole(plan.directory, starts_file(id), base::text("1 ", incarnation, '\n'));
+  return write_whole(plan.directory, starts_file(id), base::text("1 ", kMachineFileName, '\n'));
 }
 
 }  // namespace cluster

@@ -90,12 +90,13 @@ struct Starts {
   bool has_file = false;
   std::optional<std::uint32_t>
       count{};                // 0 is written by operators; nullopt if the file is missing or empty
-  raft::Epoch incarnation{};  // raft::Config::incarnation; 0 in folders of earlier releases
+  raft::Epoch incarnation{};  // raft::Config::incarnation of a folder without member.machine
+  bool had_machine_file = false;
   bool has_run() const { return count.value_or(0) > 0; }
 };
 Starts starts_of(const Plan& plan, std::uint64_t id);
-// Call once the member is admitted. From then on it is refused if its folder is missing, and an older release can run
-// it. Writes only the first time, so that a member can restart on a full disk.
-base::Status note_started(const Plan& plan, std::uint64_t id, raft::Epoch incarnation);
+// Call once the member is admitted. From then on it is refused if its folder or its member.machine is missing. Writes
+// only the first time, so that a member can restart on a full disk.
+base::Status note_started(const Plan& plan, std::uint64_t id);
 
 }  // namespace cluster

@@ -50,7 +50,7 @@ Roster take_roster(base::ByteReader& in) {
   return roster;
 }
 
-// These follow all fields that release 6 knows.
+// They come last, because version 1 of the file has the machines without them.
 void put_incarnations(const Machine& self, const Roster& roster, base::ByteWriter& out) {
   const auto put_one = [&](const Machine& one) {
     out.u64(one.incarnation ? one.incarnation->value() + 1 : 0);
@@ -208,7 +208,7 @@ std::optional<Introduction> decode_introduction(std::string_view bytes) {
   introduction.incarnation = raft::Epoch(in.u64());
   introduction.has_majority = in.u64() != 0;
   introduction.sender_incarnation = raft::Epoch(in.u64());
-  if (!in.at_end()) take_incarnations(in, introduction.sender, introduction.roster);
+  take_incarnations(in, introduction.sender, introduction.roster);
   return in.ok() ? std::optional(std::move(introduction)) : std::nullopt;
 }
 

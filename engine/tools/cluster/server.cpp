@@ -19,6 +19,8 @@
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 
+#include "cluster/backup.h"
+
 namespace cluster {
 
 namespace {
@@ -52,9 +54,7 @@ std::optional<std::uint64_t> inode_of(const std::string& file) {
 }
 
 // Prints what the member found on its disk. A new member prints only problems.
-void report(raft::NodeId id, bool is_new, const storage::PosixDisk& disk,
-            const storage::DurableStorage& log) {
-  if (!disk.warning().empty()) std::cerr << "member " << id << ": warning: " << disk.warning() << "\n";
+void report(raft::NodeId id, bool is_new, const storage::DurableStorage& log) {
   const storage::OpenReport& found = log.report();
   if (is_new && !found.torn && found.warnings.empty()) return;
   std::ostringstream text;  // written at once, because other members use the same stream
@@ -70,6 +70,10 @@ void report(raft::NodeId id, bool is_new, const storage::PosixDisk& disk,
 base::Status force_alone(Plan& plan, std::uint64_t id) {
   auto disk = storage::PosixDisk::open_existing(plan.directory_of(id));
   if (!disk) return disk.error();
+  if (auto status = (*disk)->lock(); !status) return status.error();
+  const auto copy = back_up(plan, id);
+  if (!copy) return copy.error();
+  std::cerr << "member " << id << ": its files and the plan are kept as they were in " << *copy << "\n";
   const Node::Start start = start_of(plan, id);
   plan.forced = (start.token >> 2U) + 1;
   if (auto status = Node::force_alone(start, plan.forced, **disk); !status) return status;
@@ -131,7 +135,7 @@ base::Result<std::unique_ptr<Server>> Server::start(asio::io_context& context, c
   server->node_ = std::move(*node);
   const member::Member& member = server->member();
   const bool is_new = !server->node_->admission().is_admitted();
-  report(server->id_, is_new, *server->disk_, member.storage());
+  report(server->id_, is_new, member.storage());
   server->event_log_.started(member.config(), kTick, is_new ? raft::Term() : member.node().term());
   if (auto status = server->links_.listen(); !status) return status.error();
   server->note_removals();
@@ -224,7 +228,7 @@ void Server::work() {
   node_->pump(output_);
   if (!has_noted_start_ && node_->admission().is_admitted()) {
     has_noted_start_ = true;
-    if (auto status = note_started(plan_, id_.value(), member().config().incarnation); !status)
+    if (auto status = note_started(plan_, id_.value()); !status)
       std::cerr << "member " << id_ << ": warning: " << status.error().message << "\n";
   }
   for (const raft::Message& message : output_.messages) links_.send(message);
