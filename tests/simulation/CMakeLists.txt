@@ -19,7 +19,7 @@ raftarium_test(
   NAME simulation SWEEPS GROUP tools
   SOURCES
     careless_run.cpp careless_test.cpp clients.cpp faults.cpp library_run.cpp library_test.cpp
-    node_process.cpp options.cpp process.cpp process_disk.cpp referee.cpp run.cpp
+    node_process.cpp operator_run.cpp operator_test.cpp options.cpp process.cpp process_disk.cpp referee.cpp run.cpp
   DEPENDS sim bench_heap)
 target_link_libraries(raftarium-test-simulation PRIVATE raftarium_small_library)
 

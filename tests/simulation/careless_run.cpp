@@ -122,6 +122,7 @@ class CarelessRun {
     if (server.is_alone) first.conf_state.voters = {server.id};
     member::Options options{.first = std::make_shared<const raft::Snapshot>(std::move(first))};
     if (std::exchange(server.is_first_start, false)) options.must_exist = false;
+    options.first_start = member::FirstStart::Found;  // even a replacement
     options.cluster = 1;
     // Only sizes, so that short runs have snapshots and need little memory.
     options.wal.segment_bytes = 8000;

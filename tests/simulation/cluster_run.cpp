@@ -308,10 +308,7 @@ class ClusterRun : public Run {
     raft::ConfChange change{.changes = {{type, id}}};
     if (type != raft::ConfChangeType::RemoveNode)
       change.context = raft::address_context({{id, place_of(id).raft}});
-    at->process->call([&] {
-      if (at->process->propose_conf_change(change) == raft::Refusal::None)
-        referee.checkers.change_proposed(change);
-    });
+    Run::propose(*at->process, change);
     if (type == raft::ConfChangeType::AddNode && host(id).is_switched_off) ++seen_["add before start"];
   }
 

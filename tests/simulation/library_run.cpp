@@ -121,6 +121,7 @@ class LibraryRun : public Run {
     // A first start that failed may have left a log.
     storage::MemoryDisk disk = host.disk.without_faults();
     options.must_exist = host.process != nullptr || storage::DurableStorage::exists(disk).value();
+    options.first_start = member::FirstStart::Found;  // a replacement joins, because it has an incarnation
     options.clock.now_us = nullptr;
     if (options.clock.tick_us > 0) options.clock.now_us = [this] { return scheduler.now(); };
     if (Referee::is_traced()) {

@@ -41,6 +41,7 @@ class MemberLoop : public Process {
   using Member = member::BasicMember<M>;
   using Process::Process;
 
+  bool adds_learners_first() const override { return true; }
   raft::Refusal propose_conf_change(const raft::ConfChange& change) override {
     wake();
     return member().propose_conf_change(change);

@@ -72,6 +72,7 @@ const std::vector<Option>& all_options() {
       SET_BY_THE_RUN(config.incarnation),
       SET_BY_THE_RUN(config.bugs),
       SET_BY_THE_RUN(options.must_exist),
+      SET_BY_THE_RUN(options.first_start),
       SET_BY_THE_RUN(options.tell_entries),
 
       OPTION(PerCluster, config.election_ticks, dice.one_of({4, 6, 10})),

@@ -70,7 +70,8 @@ class Process : public std::enable_shared_from_this<Process> {
   virtual sim::MemberState state() const = 0;
   virtual raft::Index applied() const = 0;
   virtual bool takes_snapshots() const { return true; }
-  virtual bool is_admitted() const { return true; }  // see member/admission.h
+  virtual bool adds_learners_first() const { return false; }  // see member/membership_guard.h
+  virtual bool is_admitted() const { return true; }           // see member/admission.h
   virtual bool waits_for_room() const { return false; }
   // Whether a full disk must neither stop it nor keep it from starting. Needs no successful start().
   virtual bool survives_full_disk() const { return false; }

@@ -1,7 +1,6 @@
 #include "simulation/run.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include "base/text.h"
 #include "raft/message.h"
@@ -17,15 +16,6 @@ std::vector<Host> new_hosts(std::size_t count) {
   std::vector<Host> hosts;
   for (std::size_t id = 1; id <= count; ++id) hosts.push_back({raft::NodeId(id)});
   return hosts;
-}
-
-// Until then, a new member may need the leader that admits it.
-bool has_caught_up_once(const Host& host) {
-  storage::MemoryDisk disk = host.disk.without_faults();
-  const auto file = member::AdmissionFile::load(disk).value().value_or(member::AdmissionFile());
-  const raft::Status status = host.process->state().node().status();
-  return file.is_admitted && std::tie(status.last_term, status.last_index) >=
-                                 std::tie(file.vote_floor.term, file.vote_floor.index);
 }
 
 }  // namespace
@@ -209,9 +199,19 @@ void Run::change_membership() {
       change.transition = dice.one_of({Transition::JointImplicit, Transition::JointExplicit});
     change.v1 = change.changes.size() == 1 && change.transition == Transition::Auto && dice.coin();
   }
-  at->process->call([&] {
-    if (at->process->propose_conf_change(change) == raft::Refusal::None)
-      referee.checkers.change_proposed(change);
+  propose(*at->process, change);
+}
+
+void Run::propose(Process& process, const raft::ConfChange& change) {
+  process.call([&] {
+    if (process.propose_conf_change(change) != raft::Refusal::None) return;
+    referee.checkers.change_proposed(change);
+    for (const raft::ConfChangeSingle& one : change.changes) {
+      if (one.type != raft::ConfChangeType::AddNode || !process.adds_learners_first()) continue;
+      referee.checkers.change_proposed({.changes = {{raft::ConfChangeType::AddLearnerNode, one.node}},
+                                        .context = change.context,
+                                        .v1 = change.v1});
+    }
   });
 }
 
@@ -261,7 +261,7 @@ void Run::check_failover() {
   // A voter with an outdated configuration may need the lost leader, although the newest one does not.
   const auto needs_lost_leader = [this](const raft::ConfState& configuration, raft::Index index) {
     return !sim::is_quorum(configuration, [&](raft::NodeId voter) {
-      return host(voter).runs() && has_caught_up_once(host(voter)) &&
+      return host(voter).runs() && host(voter).process->is_admitted() &&
              host(voter).process->state().config().incarnation <= raft::epoch_at(index);
     });
   };

@@ -76,6 +76,7 @@ class Run {
   void stop_all();
   void stop_strays();
   void change_membership();
+  void propose(Process& process, const raft::ConfChange& change);
   // Whether a majority of the voters has applied the member's removal.
   bool may_switch_off(raft::NodeId id);
   // Gives a host that does not run an empty disk.
