@@ -178,14 +178,24 @@ class OperatorRun {
   void found() {
     const std::vector<raft::NodeId>& founders = first_->conf_state.voters;
     for (const raft::NodeId id : founders) start(servers_.at(id), member::FirstStart::Found);
-    scheduler_.run_for(dice_.magnitude(4 * max_latency_));
+    if (dice_.coin())
+      call(servers_.at(dice_.one_of(founders)), [](member::Member& member) { member.campaign(); });
+    scheduler_.run_for(dice_.magnitude(6 * max_latency_));
     if (founders.size() > 1 && dice_.coin()) {
       Server& replaced = servers_.at(dice_.one_of(founders));
       wipe(replaced);
       start(replaced, member::FirstStart::Found);
     }
     check_progress();
-    scheduler_.run_for(30 * kTick);
+    scheduler_.run_for(60 * kTick);
+    // If the lost disk had taken part already, problem() says to remove the member, and to add it again.
+    for (const raft::NodeId id : founders) {
+      Server& server = servers_.at(id);
+      if (!server.member || server.member->is_admitted()) continue;
+      if (!server.member->problem().contains("remove it and add it again"))
+        fail("a founder is never admitted");
+      wipe(server);
+    }
   }
 
   void act() {

@@ -160,9 +160,11 @@ base::Result<Admission> Admission::open(const Host& host, const raft::Snapshot& 
   admission.file_ =
       *file ? **file
             : AdmissionFile{.first_hash = hash_of_first(stored.index <= first.index ? stored : first)};
-  if (admission.is_admitted() || !admission.file_.may_found) return admission;
+  if (!admission.file_.may_found || stored.index > first.index) return admission;
   for (const NodeId founder : voters_of(stored.conf_state)) admission.founders_[founder] = {};
+  admission.first_index_ = stored.index;
   admission.founders_[admission.id_].token = admission.file_.token;
+  if (admission.is_admitted()) return admission;
   if (auto status = admission.found_if_agreed(host); !status) return status.error();
   admission.tick(host);
   return admission;
@@ -273,11 +275,7 @@ base::Result<raft::Refusal> Admission::on_raft_message(const raft::Message& mess
                                "Message::cluster, as raft::encode() does");
     return raft::Refusal::OtherCluster;
   }
-  if (may_adopt(message.cluster, host)) {  // its sender has seen all founders agree
-    AdmissionFile agreed = with_origin(file_, message.cluster);
-    agreed.is_admitted = true;
-    if (auto status = change(agreed, host.disk); !status) return status.error();
-  }
+  if (auto status = follow_founders(message, host); !status) return status.error();
   if (!is_admitted()) {
     greet(message.from, host);
     return raft::Refusal::NotAdmitted;
@@ -344,15 +342,24 @@ base::Status Admission::found_if_agreed(const Host& host) {
   return {};
 }
 
-// A founder proposes again if another one gets a new disk. Some founder may have seen everybody agree on the earlier
-// proposal, or may do so by a late message. So any of its proposals will do, as long as it has promised nothing.
-bool Admission::may_adopt(std::uint64_t origin, const Host& host) const {
+// A founder proposes again if another one gets a new disk, and somebody may have seen everybody agree on either
+// proposal. So founders can be admitted with different origins. One that has no entries yet gives way, and is new
+// again. It follows a sender whose origin it has proposed itself, and otherwise joins like any new member.
+base::Status Admission::follow_founders(const raft::Message& message, const Host& host) {
+  // Its term and vote stay, so they only have to be durable.
+  const bool is_blank = host.node.last_index() == first_index_ && host.node.role() != raft::Role::Leader &&
+                        host.node.hard_state() == host.log.hard_state();
+  const bool gives_way = founders_.size() > 1 && is_blank && message.cluster != file_.origin &&
+                         ((message.cluster ^ number_) & kNumberBits) == 0;
+  if (!is_founding() && !gives_way) return {};
   const std::vector<std::uint64_t>& earlier = file_.earlier_origins;
-  if (origin == file_.origin) return is_founding();
-  const raft::Snapshot& first = *host.log.snapshot().snapshot;
-  return std::find(earlier.begin(), earlier.end(), origin) != earlier.end() &&
-         host.node.term() == first.term && host.node.last_index() == first.index &&
-         hash_of_first(first) == file_.first_hash;
+  const bool has_proposed = message.cluster == file_.origin ||
+                            std::find(earlier.begin(), earlier.end(), message.cluster) != earlier.end();
+  if (!has_proposed && !is_admitted()) return {};
+  AdmissionFile next = has_proposed ? with_origin(file_, message.cluster) : file_;
+  next.is_admitted = has_proposed;
+  for (auto& [id, founder] : founders_) founder.origin = 0;
+  return change(next, host.disk);
 }
 
 // The only voter of Options::first asks nobody, so with FirstStart::Found its replacement founds a cluster again.

@@ -99,7 +99,7 @@ class Admission {
   base::Result<raft::Refusal> on_raft_message(const raft::Message& message, const Host& host);
   base::Result<raft::Refusal> on_greeting(const raft::Message& message, const Note& note, const Host& host);
   base::Status found_if_agreed(const Host& host);
-  bool may_adopt(std::uint64_t origin, const Host& host) const;
+  base::Status follow_founders(const raft::Message& message, const Host& host);
   bool has_founded_by_mistake(const raft::Message& stranger, const Host& host) const;
   base::Status on_welcome(const Note& note, const Host& host);
   void poll_voters(raft::NodeId newcomer, std::uint64_t token, const Host& host);
@@ -110,6 +110,7 @@ class Admission {
   raft::NodeId id_;
   std::uint64_t number_ = 0;  // hash of Options::cluster
   std::uint64_t random_ = 0;
+  raft::Index first_index_;                   // of a founder's Options::first
   std::map<raft::NodeId, Founder> founders_;  // with this member; empty unless it may found the cluster
   std::map<raft::NodeId, Poll> polls_;        // by new member
   std::string last_problem_;
