@@ -5,6 +5,7 @@
 #include "base/duration.h"
 #include "base/encoding.h"
 #include "base/writing_systems.h"
+#include "json/json_path.h"
 
 namespace raftarium::json {
 
@@ -61,11 +62,14 @@ bool FieldReader::is_object(const Json& value, const std::string& path, const Wo
   }
   for (const auto& [field, unused] : value.items()) {
     if (std::find(known.begin(), known.end(), field) != known.end()) continue;
-    const std::string meant = meant_word(field, known);
-    const std::string where = join(path, field);
-    const std::string hint = did_you_mean(field, known);
-    mistakes_.add(text_.name_at(from_root(where)),
-                  where + ": unknown field" + (hint.empty() ? "; known here: " + list(known) : hint));
+    // A hint takes far longer than the rest, and nobody sees those of so late a mistake.
+    constexpr std::size_t kMaxHints = 1000;
+    const bool gets_hint = mistakes_.count() < kMaxHints;
+    const std::string meant = gets_hint ? meant_word(field, known) : "";
+    const std::string hint = gets_hint ? did_you_mean(field, known) : "";
+    mistakes_.add(text_.name_at(from_root(join(path, field))),
+                  join(path, abbreviated_name(field)) + ": unknown field" +
+                      (hint.empty() ? "; known here: " + list(known) : hint));
     if (!meant.empty()) meant_.insert(from_root(join(path, meant)));
   }
   return true;

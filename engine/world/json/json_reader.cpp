@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "json/json_cursor.h"
 #include "json/json_number.h"
+#include "json/json_path.h"
 
 namespace raftarium::json {
 namespace {
@@ -76,9 +77,8 @@ class TreeBuilder {
     const std::size_t begin = next_token();
     at_ = end_of_quoted(text_, begin);
     const Container& object = open_.back();
-    path_ = object.path.empty() ? name : object.path + '.' + name;
-    if (object.value->contains(name)) return fail(begin, path_ + ": this field is there twice");
-    places_[path_].name = begin;
+    begin_step(name, begin);
+    if (object.value->contains(name)) return fail(begin, path() + ": this field is there twice");
     field_ = &(*object.value)[std::move(name)];
     return true;
   }
@@ -92,9 +92,22 @@ class TreeBuilder {
  private:
   struct Container {
     Json* value;
-    std::string path;
     std::size_t begin;
+    std::string step{};  // to its last field or element
   };
+
+  void begin_step(std::string step, std::size_t begin) {
+    place_ = &places_[place_key(open_.back().begin, step)];
+    place_->name = begin;
+    open_.back().step = std::move(step);
+  }
+  // The path of the last name or value, for a message.
+  std::string path() const {
+    std::string all;
+    for (const Container& one : open_)
+      all += (all.empty() || one.value->is_array() ? "" : ".") + abbreviated_name(one.step);
+    return all;
+  }
 
   char peek() const { return at_ < text_.size() ? text_[at_] : '\0'; }
   std::size_t skip_spaces() {
@@ -132,12 +145,15 @@ class TreeBuilder {
       return fail(begin, base::text("expected at most ", kMaxJsonValues, " values"));
     at_ = end;
     last_ = std::exchange(field_, nullptr);
-    if (last_ == nullptr) {
-      if (!open_.empty()) path_ = base::text(open_.back().path, '[', open_.back().value->size(), ']');
-      last_ = open_.empty() ? &root_ : &open_.back().value->emplace_back();
-      places_[path_].name = begin;
+    if (open_.empty()) {
+      last_ = &root_;
+      place_ = &places_[""];
+      place_->name = begin;
+    } else if (last_ == nullptr) {
+      begin_step(base::text('[', open_.back().value->size(), ']'), begin);
+      last_ = &open_.back().value->emplace_back();
     }
-    places_[path_].value = begin;
+    place_->value = begin;
     *last_ = std::move(value);
     return true;
   }
@@ -150,7 +166,7 @@ class TreeBuilder {
     if (open_.size() == kMaxJsonDepth)
       return fail(begin, base::text("expected a nesting of at most ", kMaxJsonDepth, " levels"));
     if (!add(std::move(empty), begin, begin + 1)) return false;
-    open_.push_back({last_, path_, begin});
+    open_.push_back({last_, begin});
     return true;
   }
   bool close() {
@@ -217,9 +233,9 @@ class TreeBuilder {
   std::size_t at_ = 0;  // after the last token
   std::size_t values_ = 0;
   std::vector<Container> open_;
-  std::string path_;       // of the last name or value
-  Json* field_ = nullptr;  // whose name has been read, but not its value
-  Json* last_ = nullptr;   // the last value
+  JsonPlace* place_ = nullptr;  // of the last name or value
+  Json* field_ = nullptr;       // whose name has been read, but not its value
+  Json* last_ = nullptr;        // the last value
   std::optional<SyntaxError> error_;
 };
 

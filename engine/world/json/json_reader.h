@@ -18,7 +18,7 @@ struct JsonPlace {
   std::size_t name = 0;
   std::size_t value = 0;
 };
-// By path, as in "list[1].deep". The root's path is empty.
+// By place_key() of json_path.h. The root's key is empty.
 using JsonPlaces = std::map<std::string, JsonPlace, std::less<>>;
 
 struct SyntaxError {

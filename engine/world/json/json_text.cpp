@@ -1,10 +1,25 @@
 #include "json/json_text.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/encoding.h"
+#include "json/json_path.h"
 
 namespace raftarium::json {
+namespace {
+
+// Gives the value at the offset `patch` the places of all fields that only the value at `original` has.
+void inherit_places(const JsonPlaces& places, std::size_t original, std::size_t patch, JsonPlaces& merged) {
+  const std::string prefix = place_key(original, "");
+  for (auto at = places.lower_bound(prefix); at != places.end() && at->first.starts_with(prefix); ++at) {
+    const auto [own, is_inherited] =
+        merged.emplace(place_key(patch, at->first.substr(prefix.size())), at->second);
+    if (!is_inherited) inherit_places(places, at->second.value, own->second.value, merged);
+  }
+}
+
+}  // namespace
 
 base::Result<JsonText> JsonText::read(std::string file, std::string_view text) {
   auto given = GivenText::decode(file, text, kMaxJsonBytes);
@@ -24,21 +39,24 @@ JsonText JsonText::patched(nlohmann::json root, const std::string& patch) const 
   out.root_ = std::move(root);
   out.context_ = "with " + patch + ": ";
   out.places_[""] = place_of(patch);
-  const std::string prefix = patch + '.';
-  for (auto at = places_.lower_bound(prefix); at != places_.end() && at->first.starts_with(prefix); ++at)
-    out.places_[at->first.substr(prefix.size())] = at->second;
+  inherit_places(places_, value_at(""), value_at(patch), out.places_);
   return out;
 }
 
 JsonPlace JsonText::place_of(std::string_view path) const {
-  auto found = places_.find(path);
-  const bool there = found != places_.end();
-  while (found == places_.end()) {
-    const std::size_t cut = path.find_last_of(".[");
-    path = path.substr(0, cut == std::string_view::npos ? 0 : cut);
-    found = places_.find(path);
+  JsonPlace place = places_.at("");
+  while (!path.empty()) {
+    // The last step may be an unknown field, whose name can contain dots and brackets.
+    auto found = places_.find(place_key(place.value, path));
+    if (found != places_.end()) return found->second;
+    const std::size_t end = std::min(path.find_first_of(".[", 1), path.size());
+    found = places_.find(place_key(place.value, path.substr(0, end)));
+    if (found == places_.end()) return {place.value, place.value};
+    place = found->second;
+    path.remove_prefix(end);
+    if (path.starts_with('.')) path.remove_prefix(1);
   }
-  return there ? found->second : JsonPlace{found->second.value, found->second.value};
+  return place;
 }
 
 std::size_t JsonText::inside(std::string_view path, std::size_t byte) const {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "base/writing_systems.h"
 #include "lab/scenario/changeable_rules.h"
 #include "lab/scenario/scenario_parts.h"
 #include "lab/scenario/sites.h"
@@ -80,7 +81,7 @@ void read_names(json::FieldReader& reader, const json::Json& list, sim::WorldCon
   std::vector<std::string> names;
   for (const json::Json& name : list) names.push_back(name.is_string() ? name.get<std::string>() : "");
   config.members = names.size();
-  config.names = sim::Names(std::move(names));
+  config.names = sim::Names(names);
   for (std::size_t i = 0; i < config.members; ++i) {
     const raft::NodeId node(i + 1);
     const std::string at = json::FieldReader::item(path, i);
@@ -92,6 +93,9 @@ void read_names(json::FieldReader& reader, const json::Json& list, sim::WorldCon
       reader.complain(at, why);
     }
   }
+  // Each later mistake about a server lists all names.
+  for (std::string& name : names) name.resize(base::first_characters(name, sim::kMaxNameLength + 1).size());
+  config.names = sim::Names(std::move(names));
 }
 
 void read_members(json::FieldReader& reader, const json::Json& cluster, sim::WorldConfig& config) {
