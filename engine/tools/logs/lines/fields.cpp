@@ -9,6 +9,7 @@ namespace raftarium::logs {
 namespace {
 
 constexpr std::size_t kMaxDepth = 8;
+constexpr std::size_t kMaxOuterBytes = 256;  // each field of an object repeats the object's name
 
 // Turns "2.0" into "2", because some programs write all numbers with a point.
 std::string_view whole_number(std::string_view value) {
@@ -70,7 +71,8 @@ std::string_view Fields::unquoted(std::string_view raw) {
 bool Fields::read_object(json::JsonCursor& cursor, std::string_view outer, std::size_t depth) {
   return cursor.each([&](std::string_view name) {
     std::string_view key = unescaped(name);
-    if (!outer.empty()) key = hold(std::string(outer) + '.' + std::string(key));
+    if (!outer.empty())
+      key = hold(std::string(base::beginning(outer, kMaxOuterBytes)) + '.' + std::string(key));
     return read_value(cursor, key, depth);
   });
 }
