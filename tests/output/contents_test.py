@@ -5,7 +5,7 @@ import random
 import re
 
 import pytest
-from command_line import ROOT, read_json, write
+from command_line import ROOT, limit_memory, read_json, write
 
 FIFTH = ROOT / "tests/released/fifth"
 DOCUMENT = FIFTH / "branches.json"
@@ -108,7 +108,7 @@ def test_a_story_in_markdown_has_bold_moments_and_is_recognised(call):
 
 
 def test_share_warns_of_a_failing_lesson_and_of_a_long_link(call):
-    step = '{"open": "first_election", "button": "Play", "until": "leaders == %d"}'
+    step = '{"open": "first_election", "version": 8, "button": "Play", "until": "leaders == %d"}'
     lesson = f"# Title\n\n## Step\n\n%s\n\n```raftarium\n{step}\n```\n"
     assert call("share -", input=lesson % ("Text.", 1)).stderr == ""
     assert "fails `raftarium lesson check`" in call("share -", input=lesson % ("Text.", 3)).stderr
@@ -264,3 +264,64 @@ def test_an_exercise_that_takes_too_long_is_refused(call, duration, members):
 def test_a_huge_file_is_not_taken_for_a_link(call):
     done = call(["open", write("huge.json", " " * 50_000_000)], 2, "huge.json", "got 50000000")
     assert "copied completely" not in done.stderr
+
+
+def nested(name, depth, value):
+    return nested(name, depth - 1, {name: value}) if depth else value
+
+
+LONG = "k" * 100_000
+# Valid JSON within all limits. Whole paths to its values would take gigabytes.
+LONG_PATHS = {
+    "array": {LONG: [0] * 50_000},
+    "object": {LONG: {str(number): 0 for number in range(50_000)}},
+    "dots": {"k." * 50_000: [[0]] * 50_000},
+    "nesting": nested("k" * 10_000, 30, [0] * 100_000),
+    "short names": nested("k" * 60, 30, [0] * 190_000),
+    "setting": {"cluster": {LONG: [0] * 50_000}},
+}
+
+
+@pytest.mark.parametrize("name", LONG_PATHS)
+def test_long_paths_take_little_memory(call, name):
+    scenario = write("long.json", json.dumps({**SHORT, **LONG_PATHS[name]}, separators=(",", ":")))
+    error = call(["run", scenario], 2, "long.json:1:", ": unknown field", preexec_fn=limit_memory).stderr
+    assert len(error) < 3000
+
+
+def test_a_long_server_name_is_not_repeated_in_each_error(call):
+    actions = [{"at": "0s", "do": "crash", "node": "nobody"}] * 2000
+    scenario = write("long.json", {**SHORT, "cluster": {"members": [LONG * 3, "b"]}, "actions": actions})
+    error = call(["run", scenario], 2, "at most 64 characters, got 300000", preexec_fn=limit_memory).stderr
+    assert len(error) < 10_000
+
+
+def test_a_log_line_with_a_long_key_takes_little_memory(call):
+    lines = [LONG_PATHS["object"], {"time_ms": 1, "member": "n1", "event": "leader", "term": 7}]
+    log = write("long.ndjson", "".join(json.dumps(line) + "\n" for line in lines))
+    call(["logs", "--events", log], 0, '"term":7', preexec_fn=limit_memory)
+
+
+def test_long_names_are_abbreviated_in_errors_at_their_own_places(call):
+    write("long.json", json.dumps({**SHORT, LONG + "a": 1, LONG + "b": 2, "a.b[1]": 3}, indent=0))
+    lines = call("run long.json", 2).stderr.splitlines()
+    assert [line.partition(": unknown field")[0] for line in lines] == [
+        f"long.json:9:1: {LONG[:64]}…", f"long.json:10:1: {LONG[:64]}…", "long.json:11:1: a.b[1]"]
+    twice = f'{{"raftarium": 8, "{LONG}": [0, {{"{LONG}": 1,\n"{LONG}": 2}}]}}'
+    call(["run", write("twice.json", twice)], 2, f":2:1: {LONG[:64]}…[1].{LONG[:64]}…: this field is there twice")
+
+
+@pytest.mark.parametrize("command", ["lesson check", "share"])
+def test_each_step_without_a_version_is_told_what_to_add(call, command):
+    def lesson(*versions):
+        steps = [{"open": "first_election", **version, "button": "Play"} for version in versions]
+        return "# Title\n" + "".join(f"## Step\n```raftarium\n{json.dumps(step)}\n```\n" for step in steps)
+
+    def lines_to_change(*versions):
+        done = call(f"{command} -", input=lesson(*versions))
+        return re.findall(rf':(\d+): add "version": {newest} beside "open"', done.stdout + done.stderr)
+
+    newest = read_json(ROOT / "assets/scenarios/first_election.json")["raftarium"]
+    assert lines_to_change({}) == ["3"]
+    assert lines_to_change({"version": newest}, {}, {}) == ["7", "11"]
+    assert lines_to_change({"version": newest}, {"version": 6}) == []

@@ -166,6 +166,13 @@ std::string read_block(const std::string& file, const std::string& block, Server
   return reader.complaints() > 0 ? reader.error().message : std::string();
 }
 
+// Not an error, because lessons of the third release have no version, and must keep their runs.
+std::string missing_version(const LessonStep& step) {
+  return base::text(R"(add "version": )", kScenarioVersion,
+                    R"( beside "open". Without it, this step plays a former ")", step.opens,
+                    "\" on an old engine with known bugs");
+}
+
 std::string name_of_lesson(std::string_view file) {
   const std::size_t slash = file.find_last_of("/\\");
   if (slash != std::string_view::npos) file.remove_prefix(slash + 1);
@@ -236,6 +243,8 @@ base::Result<Lesson> parse_lesson(const std::string& file, std::string_view mark
       const std::string what = base::trimmed(text).empty()
                                    ? place_of(block) + "expected JSON in the lines below this fence"
                                    : read_block(file, text, servers, step);
+      if (!scenario && !step.opens.empty() && !step.version)
+        lesson.warnings.push_back(base::text(file, ':', block.line, ": ", missing_version(step)));
       if (what.empty()) continue;
       complain(read->is_closed(block)
                    ? what
