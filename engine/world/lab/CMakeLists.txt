@@ -26,7 +26,7 @@ raftarium_module(
     timeline/timeline_restore.cpp timeline/trace.cpp
     scenario/given_settings.cpp scenario/overriding_actions.cpp timeline/difference.cpp timeline/outcomes.cpp
     timeline/leader_changes.cpp scenario/release.cpp
-    scenario/link_parts.cpp timeline/document_link.cpp timeline/outdated_texts.cpp
+    scenario/link_parts.cpp timeline/document_link.cpp timeline/outdated_texts.cpp timeline/failed_expectations.cpp
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
     scenario/settings.cpp scenario/settings_actions.cpp scenario/settings_table.cpp scenario/settings_text.cpp
     scenario/cluster_editor.cpp scenario/regions.cpp scenario/settings_order.cpp timeline/recording.cpp
@@ -53,7 +53,7 @@ raftarium_module(
     telling/action_words.h timeline/action_order.h timeline/present_cluster.h scenario/bug_labels.h
     scenario/formula.h scenario/changeable_rules.h telling/rule_verdict.h scenario/scripted_cluster.h
     telling/search_coverage.h
-    scenario/link_parts.h timeline/document_link.h
+    scenario/link_parts.h timeline/document_link.h timeline/failed_expectations.h
     exports/export.h exports/export_svg.h exports/export_text.h scenario/release.h timeline/resumable.h
     timeline/event_counter.h timeline/records.h code/source_index.h code/code_page.h
   DEPENDS json sim member raft kv base glossary code counterexamples zlib
