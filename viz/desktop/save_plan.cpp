@@ -9,6 +9,7 @@
 #include "classroom/catalog/content.h"
 #include "json/given_file.h"
 #include "json/json_text.h"
+#include "lab/timeline/failed_expectations.h"
 #include "output/extensions.h"
 #include "output/files.h"
 
@@ -32,7 +33,8 @@ const char* beyond_a_scenario(const lab::KeptSession& session) {
 std::string loss_between(const lab::Scenario& old, const lab::Scenario& now) {
   std::string lost;
   const auto add = [&](const std::string& part) { lost += (lost.empty() ? "" : " and ") + part; };
-  if (now.expectations.size() < old.expectations.size()) add("its expectations");
+  if (now.expectations.size() < old.expectations.size())
+    add(now.expectations.empty() ? "its expectations" : "the expectations that this run fails");
   const auto stays = [&](const lab::NamedMoment& moment) {
     return std::any_of(now.moments.begin(), now.moments.end(), [&](const lab::NamedMoment& other) {
       return other.name == moment.name || other.say == moment.say;
@@ -52,7 +54,7 @@ std::string loss_between(const lab::Scenario& old, const lab::Scenario& now) {
 
 base::Result<SavePlan> plan_scenario(const lab::Scenario& script, const lab::Scenario& old,
                                      const std::string& old_text) {
-  std::string text = lab::to_json(script, true);
+  std::string text = lab::to_json(lab::without_failed_expectations(script, &old), true);
   if (const auto file = json::JsonText::read(old.name, old_text); file && file->root().contains("$schema"))
     text.insert(1, "\n  \"$schema\": " + file->root()["$schema"].dump() + ",");
   const auto read = lab::parse_scenario(script.name, text);

@@ -184,6 +184,23 @@ TEST_CASE("Save asks before a file loses anything") {
   }
 }
 
+TEST_CASE(
+    "Save asks before it leaves out an expectation that now fails, and keeps one that failed before") {
+  Computer computer;
+  computer.write(
+      R"({"raftarium": 8, "title": "Week 3", "duration": "3s", "expect": [{"eventually": "leaders == 1"},
+    {"never": "S2.process == crashed"}, {"eventually": "max_term == 99"}]})");
+  Program program(computer);
+  program.crash(ImGuiKey_2);
+  program.menu("save");
+  REQUIRE(program.asks("the expectations that this run fails"));
+  program.click("file_prompt.replace");
+  const lab::Scenario saved = lab::parse_scenario("doc", computer.read()).value();
+  REQUIRE(saved.expectations.size() == 2);
+  EXPECT(saved.expectations[0].predicate.text() == "leaders == 1");
+  EXPECT(saved.expectations[1].predicate.text() == "max_term == 99");
+}
+
 TEST_CASE("Save asks before the copy of a built-in scenario loses its moments") {
   Computer computer;
   const std::string path = computer.path("leader_crash.json");

@@ -5,6 +5,7 @@
 
 #include "classroom/catalog/library.h"
 #include "classroom/catalog/own_tasks.h"
+#include "lab/timeline/play.h"
 #include "screen.h"
 #include "support/test.h"
 #include "viz/actions/acts.h"
@@ -97,6 +98,43 @@ TEST_SUITE("editing") {
       EXPECT(editing.frame().branches.size() == 1);
       editing.key(ImGuiKey_U);
       EXPECT(editing.action(0).action.at_us == 600'000);
+    }
+  }
+
+  TEST_CASE("a saved scenario keeps only the expectations that still hold, and says so") {
+    constexpr const char* kCalm =
+        R"({"raftarium": 8, "title": "Calm", "duration": "2s", "cluster": {"members": 3},
+      "actions": [{"at": "900ms", "do": "put", "key": "x", "value": "1"}],
+      "expect": [{"eventually": "leaders == 1"}, {"never": "S1.process == crashed"},
+                 {"always": "count(process == running) == 3"}, {"that": "request(1) == committed", "at": "2s"}]})";
+    struct Case {
+      std::vector<sim::Command> acts;
+      const char* settings;
+      std::size_t kept;
+      const char* notice;
+    };
+    const auto crash = [](unsigned server) {
+      return about(sim::Command::Kind::Crash, raft::NodeId(server));
+    };
+    for (const Case& one : std::vector<Case>{
+             {{}, "", 4, "calm.json"},
+             {{about(sim::Command::Kind::Snapshot, raft::NodeId(1))}, "", 4, "calm.json"},
+             {{crash(2)}, "", 3, "calm.json. It leaves out 1 expectation that no longer applies"},
+             {{crash(1)}, "", 2, "calm.json. It leaves out 2 expectations that no longer apply"},
+             {{}, "members=5", 0, "calm.json. It leaves out 4 expectations that no longer apply"}}) {
+      CAPTURE(one.kept);
+      Editing editing;
+      REQUIRE(editing.app().open_text("calm.json", kCalm).ok());
+      editing.app().set_playing(false);
+      editing.go_to(1'500'000);
+      for (const sim::Command& act : one.acts) editing.app().act(act);
+      if (*one.settings != '\0') editing.app().steer(cmd::ChangeSettings{one.settings});
+      editing.draw(3);
+      const lab::Scenario saved = editing.saved();
+      EXPECT(saved.expectations.size() == one.kept);
+      EXPECT(lab::play(saved, {}).ok);
+      const std::string notice = editing.app().notice();
+      EXPECT(notice.substr(0, notice.find(". It has only")) == one.notice);
     }
   }
 

@@ -6,9 +6,12 @@
 
 #include "base/encoding.h"
 #include "base/sort.h"
+#include "base/strings.h"
+#include "base/text.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/action_words.h"
 #include "lab/timeline/action_order.h"
+#include "lab/timeline/failed_expectations.h"
 #include "viz/actions/exports.h"
 #include "viz/app/activities/activity.h"
 #include "viz/panels/timeline/timeline_parts.h"
@@ -27,6 +30,14 @@ std::string lost_action_note(const lab::Timeline& timeline) {
       return ". It skips an action, because " + mark.action.skip + ". A recording keeps it";
   }
   return "";
+}
+
+// A changed setting removes all expectations, so the count starts from the scenario that was opened.
+std::string lost_expectations_note(const lab::Scenario& original, const lab::Scenario& saved) {
+  if (saved.expectations.size() >= original.expectations.size()) return "";
+  const std::size_t count = original.expectations.size() - saved.expectations.size();
+  return base::text(". It leaves out ", base::counted(count, "expectation"), " that no longer ",
+                    count == 1 ? "applies" : "apply");
 }
 
 }  // namespace
@@ -200,9 +211,10 @@ void ScenarioEditor::annotate(lab::Scenario script, const std::string& notice) {
 
 void ScenarioEditor::save() {
   if (!host_.save) return;
-  const lab::Scenario script = bench_.timeline().script_to_save();
+  const lab::Scenario script = lab::without_failed_expectations(bench_.timeline().script_to_save());
   const auto saved = host_.save(name_from_title(script.title) + ".json", lab::to_json(script, true));
   bench_.say(saved ? *saved + lost_action_note(bench_.timeline()) +
+                         lost_expectations_note(bench_.timeline().original(), script) +
                          other_branches_note(bench_.timeline(), bench_.compared_run())
                    : saved.error().message,
              !saved);
