@@ -9,6 +9,7 @@ import shlex
 import shutil
 import signal
 import stat
+import struct
 import subprocess
 import sys
 import tempfile
@@ -141,6 +142,35 @@ def test_links_and_permissions_stay(run, folder):
     after = real.stat()
     assert (after.st_mode, after.st_uid, after.st_gid) == (before.st_mode, before.st_uid, before.st_gid)
     assert stat.S_IMODE((folder / longest).stat().st_mode) == 0o600
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux's ACLs")
+@pytest.mark.parametrize("of_file, of_folder", [(6, None), (4, None), (4, 6), (None, 6)])
+def test_a_replaced_file_is_open_to_the_same_users(run, folder, of_file, of_folder):
+    """The parameters are the rights of a named user, in the file's ACL and in the folder's default one."""
+    def set_acl(path, kind, rights):
+        # The owner, that user, the group, the mask and everybody, as in <linux/posix_acl_xattr.h>.
+        entries = [(0x01, 6, -1), (0x02, rights, os.getuid()), (0x04, 0, -1), (0x10, rights, -1), (0x20, 0, -1)]
+        acl = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
+        try:
+            os.setxattr(path, f"system.posix_acl_{kind}", acl)
+        except OSError as error:
+            pytest.skip(f"this file system has no ACLs: {error}")
+
+    def access():
+        return file.stat().st_mode, {name: os.getxattr(file, name) for name in os.listxattr(file)}
+
+    file = folder / "private/story"
+    file.parent.mkdir()
+    file.write_bytes(OLD)
+    file.chmod(0o640)
+    if of_file:
+        set_acl(file, "access", of_file)
+    if of_folder:
+        set_acl(file.parent, "default", of_folder)
+    before = access()
+    assert run("export s.json -f story -o private/story").returncode == 0 and file.read_bytes() != OLD
+    assert access() == before
 
 
 def test_streams_are_written_directly(run, refused, folder):

@@ -1,8 +1,8 @@
 # One header for each concern. This table chooses the source that implements it.
-set(linux   console_posix.cpp   cores_linux.cpp files_posix.cpp   folders_xdg.cpp     signals_posix.cpp)
-set(macos   console_posix.cpp   cores_other.cpp files_posix.cpp   folders_macos.cpp   signals_posix.cpp)
-set(unix    console_posix.cpp   cores_other.cpp files_posix.cpp   folders_xdg.cpp     signals_posix.cpp)
-set(wasm    console_posix.cpp   cores_other.cpp files_posix.cpp   folders_xdg.cpp     signals_absent.cpp)
+set(linux   console_posix.cpp   cores_linux.cpp files_posix.cpp   folders_xdg.cpp     signals_posix.cpp acl_linux.cpp)
+set(macos   console_posix.cpp   cores_other.cpp files_posix.cpp   folders_macos.cpp   signals_posix.cpp acl_other.cpp)
+set(unix    console_posix.cpp   cores_other.cpp files_posix.cpp   folders_xdg.cpp     signals_posix.cpp acl_other.cpp)
+set(wasm    console_posix.cpp   cores_other.cpp files_posix.cpp   folders_xdg.cpp     signals_absent.cpp acl_other.cpp)
 set(windows console_windows.cpp cores_other.cpp files_windows.cpp folders_windows.cpp signals_windows.cpp
   programs_windows.cpp utf8_windows.cpp)
 
@@ -23,7 +23,7 @@ endif()
 raftarium_module(
   NAME platform
   SOURCES left_out.cpp ${${RAFTARIUM_PLATFORM}}
-  HEADERS console.h cores.h files.h folders.h left_out.h programs.h signals.h
+  HEADERS acl.h console.h cores.h files.h folders.h left_out.h programs.h signals.h
   DEPENDS base)
 target_compile_definitions(raftarium_platform PRIVATE RAFTARIUM_SYSTEM="${name}" RAFTARIUM_INSTEAD="${instead}")
 target_compile_options(raftarium_platform PRIVATE ${RAFTARIUM_SMALL_FLAGS})

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "platform/acl.h"
 #include "platform/files.h"
 
 namespace raftarium::platform {
@@ -22,11 +23,13 @@ std::error_code error_unless(bool succeeded) {
 }
 
 // Failures are ignored: some file systems have neither owners nor permissions.
-void copy_access(const struct stat& old, int descriptor) {
+void copy_access(const fs::path& path, const struct stat& old, int descriptor) {
   const bool has_group = ::fchown(descriptor, old.st_uid, old.st_gid) == 0 ||
                          ::fchown(descriptor, static_cast<uid_t>(-1), old.st_gid) == 0;
-  // Another group must not inherit the rights of the old one, so it gets those of everybody.
-  const unsigned group = has_group ? old.st_mode & 070U : (old.st_mode & 07U) << 3U;
+  // Another group must not inherit the rights of the old one, so it gets those of everybody. So does the same group if
+  // an ACL is lost: with one, the mode's group bits are the most that any user in it may do (acl(5)).
+  const unsigned group =
+      has_group && copy_acl(path, descriptor) ? old.st_mode & 070U : (old.st_mode & 07U) << 3U;
   ::fchmod(descriptor, static_cast<mode_t>((old.st_mode & 0707U) | group));
 }
 
@@ -80,7 +83,7 @@ std::error_code WritableFile::create(const std::string& name, const Target& targ
   struct stat old {};
   const bool has_old = target.exists && ::stat(target.path.c_str(), &old) == 0;
   handle_ = ::open(name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, has_old ? 0600 : 0666);
-  if (handle_ >= 0 && has_old) copy_access(old, static_cast<int>(handle_));
+  if (handle_ >= 0 && has_old) copy_access(target.path, old, static_cast<int>(handle_));
   return error_unless(handle_ >= 0);
 }
 
