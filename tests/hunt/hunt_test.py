@@ -45,6 +45,14 @@ def test_four_shards_make_the_whole(call, cli, tmp_path):
     call("fuzz --merge three.json", 2, "three.json:1:1", "expected the output of")
 
 
+def test_runs_that_were_cut_short_do_not_pass(call):
+    """A real one takes millions of steps, so its count is written into a shard."""
+    shard = call.json("fuzz --profile calm --seeds 1..2 --json")
+    call(["fuzz", "--merge", write("whole.json", shard)], 0)
+    shard["totals"]["given_up"] = 1
+    call(["fuzz", "--merge", write("cut.json", shard)], 3, "NOT FINISHED")
+
+
 @pytest.mark.skipif(not all(map(shutil.which, ("parallel", "rsync"))), reason="GNU parallel or rsync is not installed")
 def test_shards_come_back_from_other_machines(call, cli, tmp_path):
     """The manual's line for other machines. In place of ssh, a script runs the command in the machine's folder."""
@@ -177,6 +185,14 @@ def test_explore_finds_a_bug_and_prints_no_setup(call):
     said = call("explore - --timeouts 2 --writes 0 --out wrong.json", 1, "The search begins",
                 "BUG: S1 grants S2 its vote", input=call("bugs log_not_compared").stdout).stdout
     assert "clock stops" not in said and "link changes" not in said
+
+
+@pytest.mark.parametrize("disk_call, fault", [("write", "error"), ("write", "no_space"), ("sync", "error")])
+def test_explore_does_not_finish_if_it_leaves_out_a_failing_disk(call, disk_call, fault):
+    failure = {"at": "0s", "do": "fail_disk", "node": "S1", "call": disk_call, "fault": fault}
+    write("disk.json", {**read_json("three.json"), "actions": [failure]})
+    assert "Finished" not in call("explore disk.json --from 1ms --writes 0", 3, "NOT FINISHED").stdout
+    assert call.json("explore disk.json --from 1ms --goal 'max_term == 9' --json", 3)["end"] == "incomplete"
 
 
 def test_explore_refuses_wrong_options(call):

@@ -33,19 +33,25 @@ std::string counts_of(const hunt::Searched& searched, std::int64_t ms) {
                     " states a second");
 }
 
+// The search cannot follow a member whose disk fails, so it says nothing about the schedules in which one does.
+bool has_gaps(const hunt::Explored& explored) {
+  return explored.searched.end == End::Finished && explored.failed_steps > 0;
+}
+
 std::string exploration_json(const ExploreRequest& request, const hunt::Explored& explored, std::int64_t ms,
                              const std::string& file) {
   constexpr std::array kEnds{"finished", "found", "out_of_memory", "stopped"};
   const hunt::Searched& searched = explored.searched;
-  json::Json all{{"end", kEnds.at(static_cast<std::size_t>(searched.end))},
-                 {"generated", searched.generated},
-                 {"distinct", searched.distinct},
-                 {"depth", searched.depth},
-                 {"states_per_second", states_a_second(searched, ms)},
-                 {"bytes", searched.bytes},
-                 {"member_states", explored.member_states},
-                 {"member_steps", explored.member_steps},
-                 {"failed_steps", explored.failed_steps}};
+  json::Json all{
+      {"end", has_gaps(explored) ? "incomplete" : kEnds.at(static_cast<std::size_t>(searched.end))},
+      {"generated", searched.generated},
+      {"distinct", searched.distinct},
+      {"depth", searched.depth},
+      {"states_per_second", states_a_second(searched, ms)},
+      {"bytes", searched.bytes},
+      {"member_states", explored.member_states},
+      {"member_steps", explored.member_steps},
+      {"failed_steps", explored.failed_steps}};
   for (const hunt::BudgetName& budget : hunt::kBudgetNames)
     all["budgets"][budget.name] = request.budgets.*budget.amount;
   if (searched.end == End::Found)
@@ -62,6 +68,12 @@ std::string exploration_json(const ExploreRequest& request, const hunt::Explored
 std::string verdict_of(const ExploreRequest& request, const hunt::Explored& explored) {
   const hunt::Searched& searched = explored.searched;
   const char* wanted = request.target.goal.empty() ? "breaks a rule" : "meets the goal";
+  if (has_gaps(explored)) {
+    return base::text("NOT FINISHED: it cannot go on after a member's disk or start fails, as in ",
+                      base::counted(explored.failed_steps, "step"),
+                      " here. No other schedule within these budgets ", wanted,
+                      ". To cover the failure, choose a --from after it, or use fuzz.");
+  }
   if (searched.end == End::Finished)
     return base::text("Finished: no schedule within these budgets ", wanted, ".");
   if (searched.end != End::Found) {
@@ -135,13 +147,10 @@ int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err)
         << " states of single members, " << grouped(explored->searched.bytes >> 20U) << " MB, "
         << base::seconds(ms * 1000) << '\n'
         << verdict_of(request, *explored) << '\n';
-    if (explored->failed_steps > 0)
-      out << "WARNING: " << base::counted(explored->failed_steps, "step")
-          << " of single members ended with a failed disk or start, and nothing after them was explored.\n";
     if (explored->scenario) tell_counterexample(*explored, file, out);
   }
   if (explored->scenario) return 1;
-  return explored->searched.end == End::Finished ? 0 : 3;
+  return explored->searched.end == End::Finished && !has_gaps(*explored) ? 0 : 3;
 }
 
 }  // namespace raftarium::cli

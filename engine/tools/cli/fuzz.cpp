@@ -222,7 +222,7 @@ void print_tally(std::ostream& out, const hunt::Tally& tally) {
                 {"violations after a lost disk, which Raft does not promise to survive, in " +
                  total("violations_excused")});
   if (total_of(tally, "given_up") > 0)
-    print_items(out, "WARNING",
+    print_items(out, "NOT FINISHED",
                 {total("given_up") + " random runs had too many steps and were not played to their end"});
   if (total_of(tally, "interrupted") > 0) print_items(out, "WARNING", {kInterruptedNote});
   for (const hunt::Finding& finding : tally.findings) {
@@ -236,7 +236,7 @@ void print_tally(std::ostream& out, const hunt::Tally& tally) {
 
 int exit_status_of(const hunt::Tally& tally) {
   if (!tally.findings.empty()) return 1;
-  return total_of(tally, "interrupted") > 0 ? 3 : 0;
+  return total_of(tally, "interrupted") + total_of(tally, "given_up") > 0 ? 3 : 0;
 }
 
 int merge_shards(const FuzzRequest& request, std::ostream& out, std::ostream& err) {

@@ -123,6 +123,16 @@ TEST_CASE("a goal search says what happens by itself, and what it cannot search 
   EXPECT(find.duration_us == 800'000);
 }
 
+TEST_CASE("a goal search does not claim all schedules if it has left out those with a failing disk") {
+  const auto answer_with = [](const std::string& actions) {
+    return answer_to("max_term == 99", session_at(10'000, R"("members": 3)", actions), kBrief);
+  };
+  EXPECT(has_text(answer_with(""), "All schedules"));
+  const std::string answer =
+      answer_with(R"({"at_ms": 0, "do": "fail_disk", "node": "S1", "call": "write", "fault": "error"})");
+  EXPECT_MESSAGE((has_text(answer, "random runs") && !has_text(answer, "All schedules")), answer);
+}
+
 TEST_CASE("a goal search that is stopped claims only the storms that it has played") {
   const lab::Timeline timeline = session_at(500'000, R"("members": 3)");
   int asked = 0;

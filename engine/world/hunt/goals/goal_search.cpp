@@ -140,6 +140,7 @@ class GoalSearch {
         return find;
       }
     }
+    if (explored->failed_steps > 0) return std::nullopt;  // it has left out schedules of any length
     const Searched& searched = explored->searched;
     const std::string all = " (" + describe(budgets) + ").";
     if (searched.end == Searched::End::Finished) {
