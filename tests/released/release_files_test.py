@@ -19,6 +19,8 @@ RUN_LINES = ("sent", "arrived", "lost", "tick", "told")
 CORRECTED = {HERE / "third/recordings/faults_532.json": "67ac5f532626f920"}
 CHAPTERS = sorted(file.relative_to(HERE).as_posix() for file in HERE.glob("*/chapters/*.md"))
 FAULTY_CHAPTERS = ("eighth/chapters/attack.md", "eighth/chapters/false_check.md")
+MOVES = {"deliver", "drop", "delay", "duplicate", "drop_all", "heartbeat", "check_quorum", "finish_sync", "retry",
+         "abort_transfer", "operate"}
 
 
 def since(first, pattern=None):
@@ -136,6 +138,37 @@ def test_first_play_with_a_torn_write_and_client_failover(call):
     file, link = HERE / "ninth/recordings/first_play.json", read_json(HERE / "ninth/links.json")["first_play"]
     assert digest_of(call, file) == read_json(file)["recording"]["digest"]
     assert digest_of(call, write("link.txt", "https://example.org/" + link["link"])) == link["digest"]
+
+
+@pytest.mark.parametrize("name", ["time_0", "later"])
+def test_moves_by_hand_as_a_recording_a_scenario_and_links(call, name):
+    recording, links = HERE / f"eleventh/recordings/{name}.json", read_json(HERE / "eleventh/links.json")
+    assert {action["do"] for action in read_json(recording)["actions"]} >= MOVES
+    assert call.json(["run", "--json", recording])["digest"] == read_json(recording)["recording"]["digest"]
+    assert digest_of(call, HERE / f"eleventh/scenarios/{name}.json") == links[f"scenario_{name}"]["digest"]
+    for then in (links[f"{kind}_{name}"] for kind in ("replay", "moment", "scenario")):
+        assert digest_of(call, write("link.txt", "https://example.org/" + then["link"])) == then["digest"]
+
+
+def test_a_replay_that_differs_names_the_release_that_made_it(call):
+    recording, document = (read_json(HERE / "eleventh" / name) for name in ("recordings/later.json", "branches.json"))
+    assert digest_of(call, HERE / "eleventh/branches.json") == document["digest"]
+    recording["recording"]["digest"] = document["digest"] = "0" * 16
+    for content in (recording, document):
+        call(["run", "--quiet", write("changed.json", content)], 1, "0.11.0")
+
+
+@pytest.mark.parametrize("name", ["ada.json", "ada.txt", "ben.json"])
+def test_submissions_of_the_eleventh_release_keep_their_grades(call, name):
+    def results(book):
+        fields = ("student", "exercise", "solved", "actions", "time_us")
+        return book["turns"], [[grade[field] for field in fields] for grade in book["grades"]]
+
+    file = HERE / "eleventh/homework" / name
+    turns, grades = results(read_json(file.with_name(f"{file.stem}_grades.json")))
+    assert turns and grades
+    assignment = read_json(HERE / "eleventh/links.json")["assignment"]
+    assert results(call.json(["grade", file, "--set", assignment, "--out", "json"], None)) == (turns, grades)
 
 
 @since("third")

@@ -402,7 +402,7 @@ TEST_CASE("an exercise without a session is reopened") {
 }
 
 TEST_CASE("the workspaces of earlier releases reopen the same run, file and view") {
-  for (const std::string release : {"sixth", "eighth"}) {
+  for (const std::string release : {"sixth", "eighth", "eleventh"}) {
     const std::string text =
         json::read_given_file("tests/released/" + release + "/workspaces.json").value();
     for (const nlohmann::json& then : nlohmann::json::parse(text)) {

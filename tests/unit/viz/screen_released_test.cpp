@@ -35,6 +35,7 @@ constexpr const char* kSeventh = "seventh";
 constexpr const char* kEighth = "eighth";
 constexpr const char* kNinth = "ninth";
 constexpr const char* kTenth = "tenth";
+constexpr const char* kEleventh = "eleventh";
 
 nlohmann::json released(const std::string& release, const std::string& file) {
   std::ifstream stream(RAFTARIUM_RELEASED "/" + release + "/" + file);
@@ -441,6 +442,73 @@ TEST_CASE("a student of the tenth release keeps her session, controls, record an
     for (const char* key : {"student", "assignment", "turns"})
       EXPECT(nlohmann::json::parse(saved)[key].dump() == released(kTenth, each.second)[key].dump());
   }
+}
+
+TEST_CASE("moves by hand of the eleventh release reopen from their sessions, links and files") {
+  const nlohmann::json sessions = released(kEleventh, "sessions.json");
+  REQUIRE(sessions.size() == 2);
+  std::size_t place = 0;
+  for (const nlohmann::json& then : sessions)
+    expect_session(released(kEleventh, "device.json").get<Texts>(), ++place, then);
+  const nlohmann::json links = released(kEleventh, "links.json");
+  for (const std::string name : {"time_0", "later"}) expect_linked_run(links["moment_" + name]);
+  Screen screen;
+  REQUIRE(screen.app().open_text("branches.json", released(kEleventh, "branches.json").dump()).ok());
+  expect_run(screen, sessions.back());
+}
+
+TEST_CASE("replays of the eleventh release play under their title, up to the shared moment") {
+  const nlohmann::json links = released(kEleventh, "links.json");
+  for (const char* name : {"replay_time_0", "replay_later", "replay_of_answer"}) {
+    CAPTURE(name);
+    const nlohmann::json& then = links[name];
+    Screen screen;
+    REQUIRE(screen.app().open_link(then["link"].get<std::string>()).ok());
+    screen.draw(3, kNoTimeS);
+    EXPECT(base::hex(screen.frame().digest) != then["digest"].get<std::string>());
+    for (int frames = 0; screen.view("playing") == "true"; ++frames) {
+      REQUIRE(frames < 2000);
+      screen.draw(1, Screen::kLongPictureS);
+    }
+    expect_run(screen, then);
+    EXPECT(screen.frame().scenario_title == then["title"].get<std::string>());
+    EXPECT(screen.app().workbench().chrome().card.value().title == "End of the replay");
+  }
+}
+
+TEST_CASE("a link of the eleventh release has the many moves of a board after #q=") {
+  const nlohmann::json then = released(kEleventh, "links.json")["long_board"];
+  Screen screen;
+  REQUIRE(screen.app().open_link(then["link"].get<std::string>()).ok());
+  do screen.draw(3, kNoTimeS);
+  while (screen.app().workbench().is_loading());
+  EXPECT(lab::to_link(screen.app().workbench().selection().answer->position.moves.value()) ==
+         then["moves"].get<std::string>());
+  EXPECT(base::hex(screen.frame().digest) == then["digest"].get<std::string>());
+}
+
+TEST_CASE("two students of the eleventh release each submit what they submitted then") {
+  const std::string assignment = released(kEleventh, "links.json")["assignment"];
+  Texts kept = released(kEleventh, "students.json").get<Texts>();
+  std::string saved;
+  Screen screen({1280, 800}, device_with(kept, saved));
+  const auto expect_submission = [&](const std::string& file) {
+    CAPTURE(file);
+    REQUIRE(screen.app().open_link(assignment).ok());
+    screen.app().steer(cmd::Submit{});
+    screen.draw(3);
+    for (const char* key : {"student", "assignment", "turns", "exercises"})
+      EXPECT(nlohmann::json::parse(saved)[key].dump() == released(kEleventh, file)[key].dump());
+  };
+  expect_submission("homework/ada.json");
+  // She has pressed Show me in this round, and has not won it yet.
+  REQUIRE(
+      screen.app().open_link(assignment + "&lesson=chapter:invent_raft&answer=invent-terms&moves=").ok());
+  screen.draw(3);
+  EXPECT(screen.app().workbench().chrome().card.value().verdict.ends_with("this turn earns no point."));
+  screen.app().steer(cmd::SetStudent{"ben@example.org"});
+  screen.draw(3);
+  expect_submission("homework/ben.json");
 }
 
 TEST_CASE("a student of the eighth release keeps the reading that they have done in an assignment") {
