@@ -501,7 +501,7 @@ TEST_CASE("two students of the eleventh release each submit what they submitted 
       EXPECT(nlohmann::json::parse(saved)[key].dump() == released(kEleventh, file)[key].dump());
   };
   expect_submission("homework/ada.json");
-  // She has pressed Show me in this round, and has not won it yet.
+  // She has pressed Show me in this round.
   REQUIRE(
       screen.app().open_link(assignment + "&lesson=chapter:invent_raft&answer=invent-terms&moves=").ok());
   screen.draw(3);
