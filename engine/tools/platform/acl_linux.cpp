@@ -1,4 +1,3 @@
-#include <linux/limits.h>
 #include <sys/xattr.h>
 
 #include <cerrno>
@@ -12,7 +11,8 @@ namespace raftarium::platform {
 bool copy_acl(const std::filesystem::path& old, int descriptor) {
   constexpr const char* kName = "system.posix_acl_access";
   const auto has_no_acl = [] { return errno == ENODATA || errno == ENOTSUP; };
-  std::string acl(XATTR_SIZE_MAX, '\0');
+  constexpr std::size_t kMaxBytes = 65536;  // of any attribute: see xattr(7)
+  std::string acl(kMaxBytes, '\0');
   const ssize_t size = ::getxattr(old.c_str(), kName, acl.data(), acl.size());
   if (size >= 0) return ::fsetxattr(descriptor, kName, acl.data(), static_cast<std::size_t>(size), 0) == 0;
   // A new file inherits its folder's default ACL.
