@@ -87,6 +87,7 @@ MAINS = ("engine/tools/cli/main.cpp", "engine/tools/cluster/main.cpp", "viz/desk
          "viz/desktop/film_command.cpp", "tests/bench/", "tests/datadriven/main.cpp")
 PROCESS = "engine/tools/check/run/process.cpp"  # starts foreign programs
 CONFINEMENT = "engine/tools/check/run/confinement."  # separates them from the system
+PRIVATE_ROOT = "engine/tools/check/run/private_root.cpp"  # and from its files
 OUTPUT = "engine/tools/output/"  # writes the files of all commands
 PLATFORM = "engine/tools/platform/"  # has a source for each system
 LIBRARIES = {
@@ -128,9 +129,9 @@ LIBRARIES = {
     # POSIX, for the real disk and for programs.
     "spawn.h": ("viz/desktop/",),
     "pthread.h": (PLATFORM, "engine/world/hunt/common/workers.cpp"),
-    "fcntl.h": ("engine/core/storage/", PROCESS, CONFINEMENT, PLATFORM, "viz/desktop/", "tests/"),
+    "fcntl.h": ("engine/core/storage/", PROCESS, CONFINEMENT, PRIVATE_ROOT, PLATFORM, "viz/desktop/", "tests/"),
     "unistd.h": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/",
-                 CONFINEMENT, PLATFORM, "tests/"),
+                 CONFINEMENT, PRIVATE_ROOT, PLATFORM, "tests/"),
     "grp.h": (CONFINEMENT,),
     "poll.h": (PROCESS,),
     "sched.h": (CONFINEMENT, PLATFORM),
@@ -138,7 +139,7 @@ LIBRARIES = {
     "cxxabi.h": ("tests/unit/viz/",),  # to name the activities that random visits reach
     "dlfcn.h": ("tests/cluster/",),    # to make syncs slow
     "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", PLATFORM,
-             CONFINEMENT, "tests/"),
+             CONFINEMENT, PRIVATE_ROOT, "tests/"),
     "windows.h": (PLATFORM, "viz/desktop/"),
     "io.h": (PLATFORM,),
     "netinet/": ("engine/tools/cluster/", "tests/bench/"),
