@@ -127,6 +127,11 @@ def _exercise(path: str, text: str) -> Page:
                 "The manual leaves the file out, because it contains the solution.</p>")
 
 
+def _worksheet(path: str) -> Page:
+    return Page("The worksheet", f"<h1>The worksheet</h1><p>The worksheet is the file <code>{escape(path)}</code> in "
+                "Raftarium's sources. The manual leaves the file out, because it contains the solutions.</p>")
+
+
 def _source(path: str, text: str) -> Page:
     name = posixpath.basename(path)
     code = _highlighted(text, find_lexer_class_for_filename(name, text))
@@ -141,6 +146,8 @@ def render(path: str) -> Optional[Page]:
     if (ROOT / path).is_dir():
         return _folder(path)
     text = (ROOT / path).read_text(encoding="utf-8")
+    if path == "assets/answers/worksheet.md":
+        return _worksheet(path)
     if path.endswith(".md"):
         return _document(path, text)
     return _exercise(path, text) if path.startswith("assets/exercises/") else _source(path, text)
