@@ -76,6 +76,8 @@ def test_the_manual_is_added_before_the_page_is_published(place):
     release = (f"web/scripts/release.mjs --page build/wasm/page --out {place.elsewhere}/site "
                "--previous http://localhost/a b/")
     for words, called in ((["web", "--release", "site", "--previous", "http://localhost/a b/"], [*finish, release]),
+                          (["web", "--release", "site", "--previous", "http://localhost/a b/", "--solutions"],
+                           [*finish, f"{release} --solutions"]),
                           (["package"], [*finish, "cpack"]),
                           (["web", "--single", "/a.html"],
                            ["web/scripts/single.mjs --page build/wasm/page --out /a.html"])):

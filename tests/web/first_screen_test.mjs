@@ -76,7 +76,6 @@ test('a release with its address has a sitemap and link previews', async ({ fold
   for (const time of ['first', 'again']) assert.equal((await release()).status, 0, time);
   const paths = [...read('sitemap.xml').matchAll(/<loc>(.*)<\/loc>/g)].map((match) => match[1].replace(site, ''));
   assert.ok(['', 'answers/index.html', 'answers/safe_writes.html'].every((path) => paths.includes(path)), paths.join());
-  assert.ok(!paths.includes('answers/solutions.html'));
   for (const path of paths) {
     const file = path || 'index.html';
     assert.deepEqual(read(file).match(/(?<="canonical" href=")[^"]*/g), path ? [site + path] : null);

@@ -18,6 +18,21 @@ const inFolder = (test) => async (tools) => {
   await test(tools, out, () => script('release.mjs', '--page', page, '--out', out));
 };
 
+test("the worksheet's solutions are released only on request", inFolder(async ({ folder }, out, release) => {
+  const worksheet = readFileSync(new URL('../../assets/answers/worksheet.md', import.meta.url), 'utf8');
+  const lead = /^\*\*([\w ,]{30,})/m.exec(worksheet)[1];
+  const spoilers = () => filesIn(out).filter((path) => /solutions\.html|steps\/task-/.test(path) ||
+    (/\.(html|js|json|txt)$/.test(path) && readFileSync(join(out, path), 'utf8').includes(lead)));
+  assert.equal((await release()).status, 0);
+  assert.deepEqual(spoilers(), []);
+  assert.equal((await script('release.mjs', '--page', folder, '--out', out, '--solutions')).status, 0);
+  const solutions = readFileSync(join(out, 'answers/solutions.html'), 'utf8');
+  assert.ok(solutions.includes(lead));
+  for (const picture of solutions.match(/answers\/steps\/[^"]*/g)) assert.ok(spoilers().includes(picture), picture);
+  await release();
+  assert.deepEqual(spoilers(), []);
+}));
+
 // Runs `test` with the address of the page on this server, and then stops the server.
 async function on(starting, test) {
   const site = await starting;

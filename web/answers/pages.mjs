@@ -166,8 +166,13 @@ export function waitingPages() {
   return new Map([['answers/index.html', page.replace('<title>', '<meta http-equiv="refresh" content="5">\n<title>')]]);
 }
 
+/** @type {(chapters: Course['chapters']) => [string, string][]} */
+const picturesOf = (chapters) => chapters.flatMap(({ answers }) => answers).flatMap(({ id, run }) =>
+  (run?.variants ?? []).flatMap(({ steps }, variant) =>
+    steps.flatMap(({ svg }, step) => (svg ? [[picturePath(id, variant, step), compactSvg(svg)]] : []))));
+
 /**
- * Returns path -> content, for all files of the answers on the site.
+ * Returns path -> content twice: for all files of the answers on the site, and for the worksheet's solutions.
  * @param {string} program the folder build/PRESET/bin
  */
 export function answerPages(program) {
@@ -177,16 +182,14 @@ export function answerPages(program) {
     [`answers/${course.story.name}.html`, storyPage(course)],
     [`answers/${figure2Id}.html`, figure2Page(course)],
     ['answers/worksheet.html', worksheetPage(course, false)],
-    ['answers/solutions.html', worksheetPage(course, true)],
+    ...picturesOf([...course.chapters, course.story]),
   ]);
   for (const [number, { name }] of course.chapters.entries()) {
     files.set(`answers/${name}.html`, chapterPage(course, number, '../'));
     const former = formerAddresses.get(name);
     if (former) files.set(former, chapterPage(course, number, ''));
   }
-  for (const { id, run } of [...course.chapters, course.story, course.worksheet].flatMap(({ answers }) => answers)) {
-    run?.variants.forEach(({ steps }, variant) =>
-      steps.forEach(({ svg }, step) => svg && files.set(picturePath(id, variant, step), compactSvg(svg))));
-  }
-  return files;
+  const solutions = new Map(
+    [['answers/solutions.html', worksheetPage(course, true)], ...picturesOf([course.worksheet])]);
+  return [files, solutions];
 }

@@ -4,11 +4,13 @@
 // with a fixed name (index.html, the service worker, the manifest, the icons) are beside it. Compressible files are
 // also written as .gz and .br, for servers that send these.
 //
+// The worksheet's solutions go into a folder beside the site, from which only `release.mjs --solutions` takes them.
+//
 // --first makes the first stage, which needs only the laboratory's program (page/first_stage.mjs).
 
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { versionMark } from '../answers/layout.mjs';
@@ -17,6 +19,7 @@ import { writeCompressed } from './compress.mjs';
 import { compact, minify } from './esbuild.mjs';
 import { builtInScenarios, bundleOf, formerScenarios, scriptOf } from './figure_files.mjs';
 import { previewTags } from './previews.mjs';
+import { solutionsOf } from './solutions.mjs';
 
 const { values: options } = parseArgs({
   options: { program: { type: 'string' }, out: { type: 'string' }, first: { type: 'boolean' } },
@@ -65,10 +68,9 @@ if (options.first) {
   }
 }
 
-const answers = options.first ? waitingPages() : answerPages(options.program);
-// For offline use. One missing file would fail them all, and a teacher may remove the solutions. The steps' pictures
-// are too many.
-const chapters = [...answers.keys()].filter((name) => /^answers\/(?!solutions|steps\/)/.test(name));
+const [answers, solutions] = options.first ? [waitingPages(), []] : answerPages(options.program);
+// For offline use. The steps' pictures are too many.
+const chapters = [...answers.keys()].filter((name) => /^answers\/(?!steps\/)/.test(name));
 
 // The fixed files contain the version, and index.html the hashes of its scripts, so the version has to cover their
 // text too.
@@ -148,3 +150,9 @@ for (const [name, data] of [...versioned, ...ofFigure]) write(`${version}/${name
 for (const [name, data] of fixed) write(name, data);
 rmSync(options.out, { recursive: true, force: true });
 renameSync(aside, options.out);
+
+rmSync(solutionsOf(options.out), { recursive: true, force: true });
+for (const [name, text] of solutions) {
+  mkdirSync(join(solutionsOf(options.out), dirname(name)), { recursive: true });
+  writeFileSync(join(solutionsOf(options.out), name), text.replaceAll(versionMark, version));
+}

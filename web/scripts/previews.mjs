@@ -9,8 +9,8 @@ import { writeCompressed } from './compress.mjs';
 const image = { name: 'raftarium.png', source: new URL('../../assets/docs/students/tour/ask.png', import.meta.url),
   alt: 'Three Raft servers with their logs: with one rule switched off, a committed write is lost' };
 const sitemapMark = '<!-- The pages of Raftarium. Each release replaces this file. -->';
-// A frame without content of its own, the worksheet's solutions, and a former address of a chapter.
-const unlisted = ['figure.html', 'answers/solutions.html', 'article.html'];
+// A frame without content of its own, and a former address of a chapter.
+const unlisted = ['figure.html', 'article.html'];
 
 /** @param {Record<string, string>} properties */
 const openGraph = (properties) => Object.entries(properties)

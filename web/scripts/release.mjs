@@ -1,9 +1,9 @@
 // Writes the assembled page to a folder that can be published, with settings for servers:
-//     node release.mjs --page build/wasm/page --out DIR [--url URL] [--previous URL]
+//     node release.mjs --page build/wasm/page --out DIR [--url URL] [--previous URL] [--solutions]
 //
-// It deletes nothing, so open pages of the version before can still load their files. --previous is for hosts that
-// replace the whole site: it copies those files from the published page. --url is the address for the sitemap and
-// the link previews, and by default that of --previous.
+// It keeps the folders of earlier versions, so that their open pages can still load their files. --previous is for
+// hosts that replace the whole site: it copies those files from the published page. --url is the address for the
+// sitemap and the link previews, and by default that of --previous.
 
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -12,6 +12,7 @@ import { filesIn } from './files_in.mjs';
 import { describeVersion, keepFormerVersions, listName, siteAddress, versionName } from './former_versions.mjs';
 import { addAddresses } from './previews.mjs';
 import { serverSettings } from './server_settings.mjs';
+import { releaseSolutions } from './solutions.mjs';
 
 const mark = '# Written by `./raftarium web --release`, and replaced by the next one.';
 
@@ -35,10 +36,11 @@ Cloudflare  it reads _headers, and compresses by itself:
 /**
  * @param {string} page
  * @param {string} out
+ * @param {boolean} hasSolutions
  * @param {URL} [previous]
  * @param {URL} [url]
  */
-async function release(page, out, previous, url = previous) {
+async function release(page, out, hasSolutions, previous, url = previous) {
   const names = readdirSync(page);
   const version = names.find((name) => versionName.test(name));
   if (!version) throw new Error(`${page}: expected the assembled page, with a folder of its version`);
@@ -63,6 +65,7 @@ async function release(page, out, previous, url = previous) {
   const former = previous ? await keepFormerVersions(previous, current, out) : [];
   // The version first, because the pages name it.
   for (const name of new Set([version, ...names])) cpSync(join(page, name), join(out, name), { recursive: true });
+  releaseSolutions(page, out, hasSolutions);
   if (url) addAddresses(out, filesIn(page), url);
   for (const [name, lines] of Object.entries(files)) writeFileSync(join(out, name), [mark, ...lines, ''].join('\n'));
   writeFileSync(join(out, listName), `${JSON.stringify({ versions: [current, ...former] }, null, 1)}\n`);
@@ -76,14 +79,15 @@ try {
   const { values } = parseArgs({
     options: {
       page: { type: 'string' }, out: { type: 'string' }, previous: { type: 'string' }, url: { type: 'string' },
+      solutions: { type: 'boolean' },
     },
   });
   if (!values.page || !values.out) {
-    throw new Error('usage: node release.mjs --page FOLDER --out FOLDER [--url URL] [--previous URL]');
+    throw new Error('usage: node release.mjs --page FOLDER --out FOLDER [--url URL] [--previous URL] [--solutions]');
   }
   const [previous, url] = ['previous', 'url']
     .map((option) => (values[option] === undefined ? undefined : siteAddress(values[option], option)));
-  await release(values.page, resolve(values.out), previous, url);
+  await release(values.page, resolve(values.out), Boolean(values.solutions), previous, url);
 } catch (error) {
   console.error(`release.mjs: ${error.message}`);
   process.exitCode = 2;
