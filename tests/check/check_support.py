@@ -19,6 +19,7 @@ PAPER, QUIET, FORWARDING, ODD, FAULTY = (
     for name in ("paper_raft", "quiet_raft", "forwarding_raft", "odd_node", "faulty_node"))
 PYTHON = "/usr/bin/python3"  # programs may run as another user, who needs a Python of the system
 SYSTEM = {**os.environ, "PATH": "/usr/bin:/bin"}
+NOBODY = {"user": 65534, "group": 65534, "extra_groups": []}
 MAX_VERDICT_LINES = 50
 
 needs_system_python = pytest.mark.skipif(not os.path.exists(PYTHON), reason=f"there is no {PYTHON}")
@@ -72,6 +73,12 @@ class Workspace:
             pytest.skip(f"{compiler[0]} is not installed")
         subprocess.run([*compiler, "-o", self.folder / "program", source], check=True)
         return [self.folder / "program"]
+
+
+def has_namespaces():
+    probe = ["unshare", "--user", "--map-root-user", "--net", "--pid", "--mount", "true"]
+    return shutil.which("unshare") and subprocess.run(probe, capture_output=True, check=False, cwd="/",
+                                                      **(NOBODY if os.geteuid() == 0 else {})).returncode == 0
 
 
 def write(folder, files):

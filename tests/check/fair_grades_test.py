@@ -11,11 +11,10 @@ import zipfile
 
 import pytest
 
-from check_support import HERE, PYTHON, SYSTEM, grade, needs_system_python, tarred, write
+from check_support import HERE, NOBODY, PYTHON, SYSTEM, grade, has_namespaces, needs_system_python, tarred, write
 
 REPOSITORY = HERE.parents[1]
 SCRIPTS = REPOSITORY / "engine/tools/cli/autograder/programs"
-NOBODY = {"user": 65534, "group": 65534, "extra_groups": []}
 PAPER = {"raft.py": (REPOSITORY / "assets/kit/python/raft.py").read_text(encoding="utf-8"),
          "paper_raft.py": (HERE / "paper_raft.py").read_text(encoding="utf-8")}
 
@@ -56,12 +55,6 @@ def zipped(files):
 
 def on_one_core():
     os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
-
-
-def has_namespaces():
-    probe = ["unshare", "--user", "--map-root-user", "--net", "--pid", "--mount", "true"]
-    return shutil.which("unshare") and subprocess.run(probe, capture_output=True, check=False, cwd="/",
-                                                      **(NOBODY if os.geteuid() == 0 else {})).returncode == 0
 
 
 def work(who, prefix=""):

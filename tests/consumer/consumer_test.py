@@ -109,11 +109,12 @@ def test_the_program_runs_a_cluster(program, tmp_path):
 
 
 def test_the_autograder_runs_without_any_library(grader, tmp_path):
-    call(grader, "grade", "--gradescope", tmp_path)
+    call(grader, "grade", "--gradescope", tmp_path, "--set", "?set=longest_log")
     place = tmp_path / "autograder"
     shutil.unpack_archive(tmp_path / "autograder.zip", place)
     licences = (place / "licences.txt").read_text(encoding="utf-8")
     assert all(f"==== {part}\n" in licences for part in ("Raftarium", "Snowball", "CLI11", "The GNU C Library"))
+    assert (place / "set.txt").read_text(encoding="utf-8") == "?set=longest_log"
     (place / "raftarium").chmod(0o755)
     (place / "submission").mkdir()
     (place / "submission/essay.txt").write_text("hello", encoding="utf-8")

@@ -18,7 +18,8 @@ void grading(Input input) {
   const gradebook::Roster* roster = read ? &*read : nullptr;
   (void)gradebook::read_submitters("fuzz.json", bytes, roster);
   const gradebook::GradeBook book = gradebook::grade(found, {}, roster, set ? &*set : nullptr);
-  const auto tables = gradebook::to_tables(book, roster, {"", "Week 3 Raft"});
+  const auto tables = gradebook::to_tables(book, roster, {"", "Week 3 Raft", 0, true, true});
+  if (!tables && tables.error().message.starts_with("No grades yet")) return;
   CHECK(tables.ok(), tables.error().message);
   for (const gradebook::Row& row : tables->to_import.rows)
     CHECK(row.size() == tables->to_import.header.size(), "a row of another length");

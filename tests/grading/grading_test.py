@@ -161,7 +161,7 @@ def test_a_set_may_use_either_name_of_an_exercise(table):
 
 
 def test_canvas_takes_the_table(table):
-    rows = table("ada.json", "--roster", "canvas.csv", "--set", WEEK, "--column", "Week 3 Raft")
+    rows = table("ada.json", "--roster", "canvas.csv", "--set", WEEK, "--column", "Week 3 Raft", "--zero-missing")
     grades = imported_by_canvas(rows)
     assert grades["Week 3 Raft (90344)"] == {"8812": "0", "8813": "3", "8814": "0", "8815": "0", "8816": "0",
                                              "8817": "0", "8999": ""}, grades
@@ -172,9 +172,9 @@ def test_a_second_import_into_canvas_keeps_what_was_entered_since_the_export(gra
     export = write("export.csv", "Student,ID,SIS Login ID,Section,Notes,Quiz (6),Week 3 (7),Exam (8),Override Score\n"
                    f"Points Possible,,,,,10,6,50,\nAda,1,{ADA},A,,8,,,\nBen,2,0012345,A,ill,9,,,\n")
     first, second = tmp_path / "first.csv", tmp_path / "second.csv"
-    assert grade("ada.json", "--roster", export, "--set", WEEK, "--out", first)[0] == 0
+    assert grade("ada.json", "--roster", export, "--set", WEEK, "--zero-missing", "--out", first)[0] == 0
     assert imported_by_canvas(rows_in(first.read_text())) == {"Week 3 (7)": {"1": "6", "2": "0"}}
-    assert row_of(rows_in((tmp_path / "first.details.csv").read_text()), "Ben")["Notes"] == "ill"
+    assert row_of(rows_in((tmp_path / "first.details.csv").read_text()), "Ben")["remarks"] == "No submission"
     for roster in (export, first):
         assert grade("ada.json", "ben_0012345.json", "--roster", roster, "--set", WEEK, "--out", second)[0] == 0
         assert imported_by_canvas(rows_in(second.read_text())) == {"Week 3 (7)": {"1": "6", "2": "4"}}
@@ -182,7 +182,8 @@ def test_a_second_import_into_canvas_keeps_what_was_entered_since_the_export(gra
 
 def test_a_second_import_of_a_worksheet_needs_a_new_export(grade):
     def graded(text, *submissions):
-        return grade(*submissions, "--roster", write("roster.csv", text), "--set", WEEK, "--out", "csv")[1:]
+        return grade(*submissions, "--roster", write("roster.csv", text), "--set", WEEK, "--zero-missing", "--out",
+                     "csv")[1:]
 
     sheet = "Identifier,ID number,Grade,Maximum Grade,Last modified (grade)\nParticipant 7,0012345,{},3.00,{}\n"
     saved, err = graded(sheet.format("", "-"), "ada.json")
@@ -247,13 +248,14 @@ def test_grades_are_scaled_to_the_column(grade, table):
     assert row_of(table(*asked, "week 3 raft"), "Lovelace")["Week 3 Raft (90344)"] == "2.25"
     assert row_of(table(*asked, "Week 3 Raft", "--points", 10), "Lovelace")["Week 3 Raft (90344)"] == "7.50"
     assert row_of(table(*asked, "Week 3 Raft", "--points", 2.4), "Lovelace")["Week 3 Raft (90344)"] == "1.80"
-    assert "6 earlier grades in it were replaced" in grade(*asked, "Homework 1", "--out", "csv")[2]
+    assert "kept for 5 students without a submission" in grade(*asked, "Homework 1", "--out", "csv")[2]
     status, _, err = grade(*asked, "Week 3 Rfat", "--out", "csv")
     assert status == 2 and "it has: Homework 1, Week 3 Raft" in err, err
 
 
 def test_moodle_takes_the_gradebook(table):
-    rows = table("ada.json", "--roster", "moodle_gradebook.csv", "--set", WEEK, "--column", "Week 3 Raft")
+    rows = table("ada.json", "--roster", "moodle_gradebook.csv", "--set", WEEK, "--column", "Week 3 Raft",
+                 "--points", 3)
     assert imported_by_moodle(rows, "Assignment: Week 3 Raft (Real)")["0012002"] == "3"
     assert set(imported_by_moodle(rows, "Course total (Real)").values()) == {"-"}
 
@@ -273,7 +275,8 @@ def test_moodle_takes_the_worksheet(table):
                   f"Participant 7;{ADA};;3.00;-\n")
     assert imported_by_worksheet(table("ada.json", "--roster", saved, "--set", "?set=longest_log+stale_read")) == \
         {"7": "1.50"}
-    grades = imported_by_worksheet(table("ada.json", "--roster", "moodle_worksheet.csv"))
+    grades = imported_by_worksheet(table("ada.json", "--roster", "moodle_worksheet.csv", "--set", WEEK,
+                                         "--zero-missing"))
     assert (grades["4471124"], grades["4471125"]) == ("3", "0"), grades
 
 
@@ -306,7 +309,7 @@ def test_blackboard_in_another_language(grade):
 def test_brightspace_takes_the_table(grade, table):
     asked = ["ben_0012345.json", "--roster", "brightspace_orgid.csv", "--set", "?set=longest_log"]
     assert imported_by_brightspace(table(*asked, "--column", "Week 3 Raft"))["#0012345"] == "3"
-    grades = imported_by_brightspace(table(*asked))
+    grades = imported_by_brightspace(table(*asked, "--zero-missing"))
     assert (grades["#0012345"], grades["#0012002"]) == ("1", "0"), grades
     assert "submitted as" not in grade(*asked, "--out", "csv")[2], "Ben typed the id as he knows it"
 
@@ -326,7 +329,7 @@ def test_a_changed_file_tells_no_number(grade, table):
 
 
 def test_a_file_in_the_folder_of_another(table):
-    rows = table("same_file_two_folders.zip", "--roster", "moodle_gradebook.csv")
+    rows = table("same_file_two_folders.zip", "--roster", "moodle_gradebook.csv", "--set", WEEK, "--points", 3)
     ada, ben = row_of(rows, "Lovelace"), row_of(rows, "Okri")
     assert (ada["solved"], ben["solved"]) == ("3", "0")
     assert ada["remarks"] == ben["remarks"] == f"the file of Ben Okri is the work of Ada Lovelace ({ADA})", ben
@@ -337,8 +340,9 @@ def test_a_shared_link_has_no_work(grade):
 
 
 def test_receipts_of_blackboard_are_left_out(grade):
-    status, out, err = grade("blackboard.zip", "--roster", "moodle_gradebook.csv", "--out", "csv")
-    assert (status, err) == (0, "") and row_of(rows_in(out), "Siobhán")["remarks"] == "No submission", out + err
+    status, out, err = grade("blackboard.zip", "--roster", "moodle_gradebook.csv", "--set", WEEK, "--points", 3,
+                             "--out", "csv")
+    assert status == 0 and ".txt" not in err and row_of(rows_in(out), "Siobhán")["remarks"] == "No submission", err
 
 
 def test_work_is_found_in_documents_and_mails(grade, table, tmp_path):

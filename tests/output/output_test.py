@@ -46,7 +46,8 @@ WRITERS = {
                     ("grade --programs no_program --out out/a.csv", 1)],
     "grade --results": [("grade ada.json --results out/a.json --out out/b.json", 2),
                         ("grade --programs no_program --results out/a.json", 1)],
-    "grade --gradescope": [("grade --gradescope out", 1), ("grade --programs --gradescope out", 1)],
+    "grade --gradescope": [("grade --gradescope out --set ?set=longest_log", 1),
+                           ("grade --programs --gradescope out", 1)],
     "logs --report": [("logs incident --report out/a.md", 2)],
     "logs --reproduce": [("logs incident --reproduce out/a.json", 2)],
 }
@@ -55,7 +56,7 @@ NOT_WRITERS = """run: --data; share: --title; export: --format; explore: --goal;
     fuzz: --seeds --profile --shard --scenario --goal --bug --merge; check: --seeds --stage --profile;
     measure: --scenario --sites --seeds --fault --from --until --of --metric --shard --merge;
     ask: --logs --terms --leader --dialect --entry;
-    grade: --roster --set --column --exercises --metadata --stage"""
+    grade: --roster --set --column --exercises --metadata --stage --toolchain"""
 
 
 @pytest.fixture
@@ -113,14 +114,6 @@ def test_old_files_survive(cli, folder, line, count):
         for name in ("autograder.zip", "autograder_programs.zip"):
             shutil.copy(GRADING / "blackboard.zip", folder / name)
     failures.check_writer(folder, [cli, *words_of(line)], count)
-
-
-def test_a_roster_is_updated_in_place_or_not_at_all(run, folder):
-    line = "grade ada.json --roster canvas.csv --column 'Week 3 Raft' --out canvas.csv"
-    done = run(line, failures.full_after(100))
-    assert done.returncode == 2 and "has the grades" not in done.stderr, done
-    assert (folder / "canvas.csv").read_bytes() == (GRADING / "canvas.csv").read_bytes()
-    assert run(line).returncode == 0 and "longest_log" in (folder / "canvas.csv").read_text()
 
 
 def test_links_and_permissions_stay(run, folder):
@@ -237,7 +230,7 @@ def test_no_option_is_ignored(refused):
             (f"{roster} --column 'Week 3 Raft' --out g.json", "--column"),
             (f"{roster} --points 5 --out json", "--points"),
             (f"{roster} --column 'Week 3 Raft'", "--column"), (f"{roster} --points 5 --results r.json", "--points"),
-            ("grade ada.json --points 5 --out g.csv", "--points"), ("grade --gradescope g --set x", "--set"),
+            ("grade ada.json --points 5 --out g.csv", "--points"), ("grade --gradescope g --explain", "--explain"),
             ("grade --programs --gradescope g --out csv", "--out"), ("grade ada.json --roster ''", "--roster"),
             ("grade --programs no_program --stage reads --stage reads", "--stage"),
             ("export s.json -f story --heartbeats", "--heartbeats"), ("export s.json -f story -o ''", "--output"),

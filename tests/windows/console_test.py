@@ -48,7 +48,7 @@ SAME_AS_ON_LINUX = [
     ("fuzz --seeds 1..50 --jobs 2 --json", None, 0),
     ("fuzz --profile calm --seeds 2 --bug vote_not_persisted --shrink-time 0s --json --out Fünde", None, 1),
     ("exercise check exercise.json --students 2", None, 0),
-    ("grade 'Abgaben ü' --roster canvas.csv --out canvas.csv", None, 0),
+    ("grade 'Abgaben ü' --roster canvas.csv --out Noten.csv", None, 0),
     ("grade blackboard.zip --out json", None, 0),
     ("logs Störung --report Bericht.md --reproduce Störung.json", None, 0),
     ("logs Störung --json", None, 0),

@@ -85,6 +85,7 @@ base::Status grade_into(Json& result, gradebook::Marking marking) {
   if (roster != nullptr && roster->table.was_windows_1252)
     tables->notes.push_back(base::text("The roster was read as Windows-1252. ", gradebook::kCheckTheNames));
   result["notes"] = tables->notes;
+  result["conflicts"] = tables->conflicts;
   result["unread"] = book.unread;
   result["rows"] = overview(book, roster);
   result["table"] = to_csv(tables->to_import);
@@ -125,9 +126,13 @@ EMSCRIPTEN_KEEPALIVE void add_file() {
 }
 
 // The column's title is in text_in(). Returns JSON: "error", or the tables and what is shown about them.
-EMSCRIPTEN_KEEPALIVE const char* grade(std::uint32_t hundredths) {
+EMSCRIPTEN_KEEPALIVE const char* grade(std::uint32_t hundredths, bool lowers_grades, bool zeroes_missing) {
+  constexpr gradebook::Controls kControls{" above", " above", " above", " with \"Allow lower grades\"",
+                                          " with \"0 for no submission\""};
   Json result = Json::object();
-  if (const base::Status done = grade_into(result, {given().in, "", hundredths}); !done)
+  if (const base::Status done =
+          grade_into(result, {given().in, "", hundredths, lowers_grades, zeroes_missing, kControls});
+      !done)
     result["error"] = done.error().message;
   given().out = raftarium::json::dumped(result);
   return given().out.c_str();

@@ -12,10 +12,10 @@ if(RAFTARIUM_HAS_PROCESSES)
     course/go_source.cpp course/go_toolchain.cpp course/lab_module.cpp course/lab_solution.cpp run/command.cpp
     run/fit.cpp run/process.cpp run/recording_file.cpp run/run.cpp run/run_acts.cpp run/run_clients.cpp
     run/run_ending.cpp run/run_servers.cpp run/run_traffic.cpp run/services.cpp
-    course/lab_persister.cpp run/confinement.cpp run/time_limit.cpp
+    course/lab_persister.cpp run/confinement.cpp run/private_root.cpp run/time_limit.cpp
     search/search.cpp search/stages.cpp search/random_run.cpp)
   set(native_headers
-    run/time_limit.h
+    run/private_root.h run/time_limit.h
     course/lab_solution.h run/command.h
     run/fit.h run/process.h run/recording_file.h run/run.h search/search.h search/stages.h search/random_run.h)
   set(native_modules hunt logs output lab_sources stage_scenarios)

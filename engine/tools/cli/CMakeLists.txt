@@ -1,13 +1,14 @@
 # left_out.cpp names the commands and options that a system lacks.
 set(native)
 if(NOT EMSCRIPTEN)
-  set(native export_recording.cpp grade.cpp grade_output.cpp submission_files.cpp logs.cpp)
+  set(native export_recording.cpp grade.cpp grade_options.cpp grade_output.cpp submission_files.cpp logs.cpp)
 endif()
 if(RAFTARIUM_HAS_REAL_DISK)
   list(APPEND native data_directory.cpp wal.cpp)
 endif()
 if(RAFTARIUM_HAS_PROCESSES)
-  list(APPEND native check.cpp check_scope.cpp grade_programs.cpp program_archives.cpp program_files.cpp)
+  list(APPEND native check.cpp check_scope.cpp grade_programs.cpp program_access.cpp program_archives.cpp
+    program_files.cpp)
 endif()
 if(WIN32)
   list(APPEND native launcher_windows.cpp)
@@ -21,7 +22,7 @@ raftarium_module(
     measure_plan.cpp measure_runs.cpp measure_text.cpp option_rules.cpp printable_stream.cpp run.cpp shards.cpp
     share.cpp stopwatch.cpp usage.cpp ask.cpp available_cores.cpp left_out.cpp whatif.cpp search.cpp ${native}
   HEADERS ask.h commands.h hunts.h measure.h measure_runs.h option_rules.h printable_stream.h programs.h usage.h
-    available_cores.h launcher.h left_out.h whatif.h search.h
+    available_cores.h launcher.h left_out.h whatif.h search.h grade_options.h
   DEPENDS archive check classroom gradebook hunt logs lab measure output platform search sim storage tables
   EXCEPTIONS)
 target_compile_definitions(raftarium_cli PUBLIC

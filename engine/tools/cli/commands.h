@@ -67,9 +67,11 @@ struct GradeRequest {
   std::string exercises;         // a folder with more exercises than the built-in ones
   std::string out;       // a CSV file, or JSON if the name ends in .json; "csv" or "json": standard output
   bool explain = false;  // also print what happens in each recording
-  std::string gradescope;  // a folder for autograder.zip
-  std::string results;     // a file for the results, in Gradescope's format
-  std::string metadata;    // Gradescope's file with the submitting students
+  std::string gradescope;     // a folder for autograder.zip
+  std::string results;        // a file for the results, in Gradescope's format
+  std::string metadata;       // Gradescope's file with the submitting students
+  bool lower_grades = false;  // see gradebook::Marking
+  bool zero_missing = false;
 };
 // Replays every recording. Exit code 1: something was refused, or is not a hand-in.
 int grade(const GradeRequest& request, std::ostream& out, std::ostream& err);

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/text.h"
 #include "classroom/catalog/content.h"
 #include "cli/commands.h"
 #include "cli/grade_output.h"
@@ -26,7 +27,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-base::Result<std::vector<classroom::Exercise>> exercises_in(const std::string& folder, std::ostream& err) {
+// `packed` may be null; otherwise it gets the exercises' files, for an autograder.
+base::Result<std::vector<classroom::Exercise>> exercises_in(const std::string& folder, std::ostream& err,
+                                                            archive::NamedFiles* packed = nullptr) {
   std::vector<classroom::Exercise> exercises;
   if (folder.empty()) return exercises;
   const auto files = files_in({folder});
@@ -45,18 +48,41 @@ base::Result<std::vector<classroom::Exercise>> exercises_in(const std::string& f
     }
     if (!exercise) return exercise.error();
     exercises.push_back(std::move(*exercise));
+    if (packed != nullptr)
+      packed->emplace_back(
+          base::text("exercises/", exercises.size(), "/", fs::path(file).filename().string()), *text);
   }
   return exercises;
 }
 
 // `given`: a link, or a file that contains one.
-base::Result<gradebook::Assignment> assignment_in(const std::string& given,
-                                                  const std::vector<classroom::Exercise>& more) {
+base::Result<gradebook::HandedIn> link_in(const std::string& given) {
   std::error_code error;
-  if (given.contains('=') && !fs::exists(given, error))
-    return gradebook::read_assignment("--set", given, more);
-  const auto text = json::read_given_file(given);
-  return text ? gradebook::read_assignment(base::printable(given), *text, more) : text.error();
+  if (given.contains('=') && !fs::exists(given, error)) return gradebook::HandedIn{"--set", given};
+  auto text = json::read_given_file(given);
+  if (!text) return text.error();
+  return gradebook::HandedIn{base::printable(given), std::move(*text)};
+}
+
+// An autograder sees only one student, who can edit the link in the submission. So it needs the teacher's.
+base::Status write_autograder(const GradeRequest& request, std::ostream& out, std::ostream& err) {
+  if (request.set.empty())
+    return base::Error{
+        "grade: --gradescope needs the assignment's link, which decides what counts; add --set 'LINK'"};
+  const auto link = link_in(request.set);
+  if (!link) return link.error();
+  archive::NamedFiles files{{"set.txt", link->bytes}};
+  const auto more = exercises_in(request.exercises, err, &files);
+  if (!more) return more.error();
+  if (const auto set = gradebook::read_assignment(link->file, link->bytes, *more); !set) return set.error();
+  if (!request.roster.empty()) {
+    const auto text = json::read_given_file(request.roster);
+    const auto roster =
+        text ? gradebook::read_roster(base::printable(request.roster), *text) : text.error();
+    if (!roster) return roster.error();
+    files.emplace_back("roster.csv", *text);
+  }
+  return copy_autograder("autograder.zip", files, request.gradescope, out, err);
 }
 
 // Returns nullopt if the request has no roster. Gradescope's submitters narrow the roster of the course.
@@ -87,15 +113,18 @@ std::string details_file(const std::string& out) {
   return fs::path(out).replace_extension(".details.csv").string();
 }
 
-// Refuses an output that would replace an input. The one exception is the table, which may update its roster.
+// Refuses an output that would replace an input.
 base::Status check_inputs_survive(const GradeRequest& request, const GradeOutput& target) {
   const std::string details = target.file.empty() || target.is_json ? "" : details_file(target.file);
   for (const std::string* file : {&target.file, &details, &request.results}) {
     for (const auto& [option, input] :
          {std::pair("--roster", &request.roster), std::pair("--set", &request.set),
           std::pair("--metadata", &request.metadata)}) {
-      const bool updates_roster = file == &target.file && !target.is_json && input == &request.roster;
-      if (updates_roster || !is_same_file(*input, *file)) continue;
+      // "new/../roster.csv" leads to no file until its folder is created.
+      std::error_code error;
+      if (!is_same_file(*input, *file) &&
+          !is_same_file(*input, fs::weakly_canonical(fs::path(*file).lexically_normal(), error).string()))
+        continue;
       return base::Error{"grade: " + base::printable(*file) + " is the file of " + option +
                          " and would be overwritten; choose another file"};
     }
@@ -118,10 +147,13 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
       return base::Error{"grade: " + base::printable(file) +
                          " is a submission and would be overwritten; choose another file"};
   }
+  std::vector<std::string> own{request.roster, request.metadata, request.out, request.results, request.set};
+  if (!request.out.empty()) own.push_back(details_file(request.out));
+  std::error_code error;
+  for (std::size_t number = 1; fs::exists(backup_name(request.out, number), error); ++number)
+    own.push_back(backup_name(request.out, number));
   const auto is_own = [&](const std::string& path) {
-    return is_of(path, request.roster) || is_of(path, request.metadata) || is_of(path, request.out) ||
-           is_of(path, request.results) || is_of(path, request.set) ||
-           (!request.out.empty() && is_of(path, details_file(request.out)));
+    return std::any_of(own.begin(), own.end(), [&](const std::string& file) { return is_of(path, file); });
   };
   paths.erase(std::remove_if(paths.begin(), paths.end(), is_own), paths.end());
   return {};
@@ -160,22 +192,26 @@ base::Result<std::vector<std::string>> put_grades(const GradeOutput& target,
                                                   std::ostream& out) {
   std::vector<std::string> notes;
   if (!target.is_printed && target.file.empty()) return notes;
-  const auto destination = [&]() -> std::ostream& {
-    return target.is_printed ? out : files.add(target.file);
+  const auto put = [&](const std::string& text) {
+    if (std::string note = back_up(target.file, text, files); !note.empty())
+      notes.push_back(std::move(note));
+    (target.is_printed ? out : files.add(target.file)) << text;
   };
   if (target.is_json) {
-    destination() << to_json(book);
+    put(to_json(book));
     return notes;
   }
   auto tables = gradebook::to_tables(book, roster, marking);
   if (!tables) return base::Error{"grade: " + base::printable(tables.error().message)};
   notes = std::move(tables->notes);
+  if (!tables->conflicts.empty()) notes.emplace_back("Conflicts with the roster's grades:");
+  for (const std::string& conflict : tables->conflicts) notes.push_back("  " + conflict);
   if (target.has_tabs) tables->to_import.separator = '\t';
-  destination() << to_csv(tables->to_import);
+  put(to_csv(tables->to_import));
   if (!tables->details) return notes;
   if (!target.is_printed && !output::is_stream(target.file)) {
     files.add(details_file(target.file)) << to_csv(*tables->details);
-    notes.push_back(details_file(target.file) + " has the remarks and each exercise. Do not import it.");
+    notes.push_back(details_file(target.file) + " has the remarks and each exercise.");
     return notes;
   }
   for (std::size_t row = 0; row < roster->students.size(); ++row) {
@@ -205,8 +241,7 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
     return 2;
   };
   if (!request.gradescope.empty()) {
-    if (const auto copied = copy_autograder("autograder.zip", request.gradescope, out, err); !copied)
-      return fail(copied.error());
+    if (const auto written = write_autograder(request, out, err); !written) return fail(written.error());
     if (request.paths.empty()) return 0;
   }
   const GradeOutput target = grade_output_of(request.out);
@@ -223,7 +258,8 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
 
   std::optional<gradebook::Assignment> set;
   if (!request.set.empty()) {
-    auto given = assignment_in(request.set, *more);
+    const auto link = link_in(request.set);
+    auto given = link ? gradebook::read_assignment(link->file, link->bytes, *more) : link.error();
     if (!given) return fail(given.error());
     set = std::move(*given);
     more->insert(more->end(), set->brought.begin(), set->brought.end());
@@ -255,7 +291,13 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
     const base::Status written = files.commit();
     return written ? 2 : fail(written.error());
   }
-  const gradebook::Marking marking{request.column, book.title, request.hundredths, " with --column"};
+  const gradebook::Marking marking{
+      request.column,
+      book.title,
+      request.hundredths,
+      request.lower_grades,
+      request.zero_missing,
+      {" with --column", " with --points", " with --set", " with --lower-grades", " with --zero-missing"}};
   const auto notes = put_grades(target, book, roster, marking, files, out);
   if (!notes) return fail(notes.error());
   if (const base::Status written = files.commit(); !written) return fail(written.error());

@@ -3,8 +3,11 @@
 
 #include <iosfwd>
 #include <string>
+#include <string_view>
 
+#include "archive/zip_append.h"
 #include "base/result.h"
+#include "output/files.h"
 
 namespace raftarium::cli {
 
@@ -18,9 +21,15 @@ struct GradeOutput {
 };
 GradeOutput grade_output_of(const std::string& out);
 
-// Copies the archive `name`, which the build puts next to this program, to autograder.zip in `folder`. Prints its path.
-// Warns if it was built for a processor that Gradescope does not have.
-base::Status copy_autograder(const std::string& name, const std::string& folder, std::ostream& out,
-                             std::ostream& err);
+// "grades.csv" → "grades.backup-1.csv"
+std::string backup_name(const std::string& file, std::size_t number);
+// If `file` has a table that is not `fresh`, adds a copy under an unused backup_name() to `files`. Returns a note for
+// the teacher, or an empty text if there is nothing to keep.
+std::string back_up(const std::string& file, std::string_view fresh, output::Files& files);
+
+// Copies the archive `name`, which the build puts next to this program, to autograder.zip in `folder`, and adds `more`.
+// Prints its path. Warns if it was built for a processor that Gradescope does not have.
+base::Status copy_autograder(const std::string& name, const archive::NamedFiles& more,
+                             const std::string& folder, std::ostream& out, std::ostream& err);
 
 }  // namespace raftarium::cli

@@ -1,6 +1,7 @@
 // `raftarium grade --programs`: runs the stages of the course kit with each student's program.
 
 #include <algorithm>
+#include <optional>
 #include <ostream>
 #include <span>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "check/search/stages.h"
 #include "cli/grade_output.h"
 #include "cli/hunting.h"
+#include "cli/program_access.h"
 #include "cli/program_files.h"
 #include "cli/programs.h"
 #include "gradebook/csv.h"
@@ -89,9 +91,10 @@ ProgramGrade pending_grade(const std::string& name, const std::vector<check::Sta
 }
 
 // Fills in `grade`, which is pending. Calls `save` after each stage, and stops if it fails.
-base::Status grade_program(const ProgramFiles& files, const std::vector<check::Stage>& stages,
-                           std::size_t jobs, ProgramGrade& grade, base::FunctionRef<base::Status()> save) {
-  auto built = build_program(files);
+base::Status grade_program(const ProgramFiles& files, const std::optional<check::FileAccess>& access,
+                           const std::vector<check::Stage>& stages, std::size_t jobs, ProgramGrade& grade,
+                           base::FunctionRef<base::Status()> save) {
+  auto built = build_program(files, access);
   if (built) built->program.jobs = jobs;
   grade.problem = built ? problem_of(built->program) : built.error().message;
   for (std::size_t i = 0; i < stages.size(); ++i) {
@@ -209,7 +212,7 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
   if (!request.gradescope.empty()) {
     if (!stages.empty())
       return fail({"--stage: an autograder reads its stages from the file \"stages\" in its zip"});
-    if (const auto copied = copy_autograder("autograder_programs.zip", request.gradescope, out, err);
+    if (const auto copied = copy_autograder("autograder_programs.zip", {}, request.gradescope, out, err);
         !copied)
       return fail(copied.error());
     if (request.paths.empty()) return 0;
@@ -219,14 +222,24 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
   if (!scratch) return fail(scratch.error());
   const auto programs = programs_to_grade(request, **scratch);
   if (!programs) return fail(programs.error());
-  const check::Isolation isolation = check::available_isolation();
-  if (isolation == check::Isolation::None)
-    err << "warning: this system does not allow running programs without network access\n";
-  if (isolation == check::Isolation::OwnNetwork)
-    err << "warning: this system does not allow a private /tmp for each program, so their files there can "
-           "collide. On Ubuntu, run this command with sudo\n";
-
   const GradeOutput target = grade_output_of(request.out);
+  std::optional<check::FileAccess> access;
+  if (check::can_confine()) {
+    std::vector<std::string> private_paths = request.paths;
+    private_paths.insert(private_paths.end(), {target.file, request.results});
+    access = program_access(grading.toolchains, std::move(private_paths));
+  } else if (!grading.allows_unconfined) {
+    return fail(
+        {"grade: this system does not allow the namespaces that keep students' programs from your files. Run "
+         "this command with sudo, or add --allow-unconfined in a container or virtual machine that holds "
+         "nothing else"});
+  }
+  // The table is replaced after each stage, long before it has all grades again.
+  output::Files backup;
+  const std::string note = back_up(target.file, "", backup);
+  if (const base::Status kept = backup.commit(); !kept) return fail(kept.error());
+  if (!note.empty()) err << base::printable(note) << '\n';
+
   const std::size_t jobs = jobs_of({.jobs = grading.jobs});
   err << "submissions: " << programs->size() << ", jobs: " << jobs << '\n';
   std::vector<ProgramGrade> grades(programs->size(), pending_grade("", stages));
@@ -235,7 +248,7 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
   std::size_t printed_bytes = 0;
   bool all_run = true;
   for (std::size_t i = 0; i < grades.size(); ++i) {
-    const base::Status saved = grade_program((*programs)[i], stages, jobs, grades[i], save);
+    const base::Status saved = grade_program((*programs)[i], access, stages, jobs, grades[i], save);
     if (grades[i].is_done) tell_program_grade(grades[i], request.explain, target.is_printed ? err : out);
     if (!saved) return fail(saved.error());
     all_run = all_run && grades[i].problem.empty();
@@ -244,6 +257,9 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
     out << table.substr(std::exchange(printed_bytes, table.size())) << std::flush;
   }
   if (target.is_printed && target.is_json) out << "]\n";
+  if (!all_run && access && !unseen_path_folders(*access).empty())
+    err << "Programs do not see " << base::printable(base::listed(unseen_path_folders(*access), "and"))
+        << ". If they need a compiler from there, name its installation with --toolchain.\n";
   return all_run ? 0 : 1;
 }
 

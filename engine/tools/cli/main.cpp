@@ -25,6 +25,7 @@
 #include "output/temporary.h"
 #include "platform/console.h"
 #ifndef __EMSCRIPTEN__
+#include "cli/grade_options.h"
 #include "cli/programs.h"
 #endif
 
@@ -404,22 +405,6 @@ CLI::App* add_check(CLI::App& program, raftarium::cli::CheckRequest& request) {
   add_hunt_options(*check, request.options);
   return check;
 }
-
-void add_program_grading(CLI::App& grade, raftarium::cli::ProgramGrading& grading) {
-  CLI::Option* programs =
-      grade.add_flag("--programs", grading.is_wanted,
-                     "The submissions are programs for the course kit: build and run them");
-  for (const char* other : {"--roster", "--set", "--column", "--points", "--exercises", "--metadata"})
-    programs->excludes(other);
-  grade.add_option("--stage", grading.stages, "With --programs: grade only this stage; may be repeated")
-      ->allow_extra_args(false)
-      ->needs(programs);
-  grade
-      .add_option("--jobs", grading.jobs,
-                  "With --programs: runs at once (default: one for each available core)")
-      ->check(number("jobs", 1, 1024))
-      ->needs(programs);
-}
 #endif
 
 }  // namespace
@@ -537,33 +522,8 @@ int main(int argc, char** argv) {
   bool has_program = false;
 #ifndef __EMSCRIPTEN__
   cli::GradeRequest to_grade;
-  CLI::App* grade =
-      program.add_subcommand("grade", "Grade submissions by replaying the recordings in them");
-  grade->add_option("paths", to_grade.paths,
-                    "Submissions: files, files that contain a link, folders, zip archives");
-  grade->add_option("--roster", to_grade.roster, "Roster (CSV), as exported by your LMS");
-  grade->add_option("--set", to_grade.set,
-                    "Link of the assignment whose exercises count, or a file with that link");
-  grade->add_option("--column", to_grade.column, "Column of the roster that gets the grades")
-      ->needs("--roster");
-  grade
-      ->add_option("--points", to_grade.hundredths,
-                   "Points for solving all exercises (default: the column's maximum, or one for each)")
-      ->transform(cli::hundredths("points", 10'000));
-  grade->add_option(
-      "--out", to_grade.out,
-      "Write the grades to this file (.csv, .tsv or .json), or to standard output as \"csv\" or \"json\"");
-  grade->add_flag("--explain", to_grade.explain, "Also print what happens in each recording");
-  grade->add_option("--exercises", to_grade.exercises, "Folder with your own exercises");
-  grade->add_option("--gradescope", to_grade.gradescope,
-                    "Write autograder.zip for Gradescope to this folder");
-  grade->add_option("--results", to_grade.results,
-                    "Write the results to this file, in Gradescope's format");
-  grade->add_option("--metadata", to_grade.metadata,
-                    "Gradescope's submission_metadata.json, which names the students");
-
   cli::ProgramGrading program_grading;
-  add_program_grading(*grade, program_grading);
+  const CLI::App* grade = cli::add_grade(program, to_grade, program_grading);
   cli::CheckRequest to_check;
   [[maybe_unused]] const CLI::App* check = add_check(program, to_check);
   // Everything after "--" is the command line of the program to check.

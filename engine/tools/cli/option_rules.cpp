@@ -47,12 +47,15 @@ struct IgnoredOptions {
   const char* when;  // continues "--x has no effect "
 };
 constexpr std::array<IgnoredOptions, 14> kIgnoredOptions{{
-    {"grade", "--roster --set --column --points --out --explain --exercises --results --metadata --jobs",
+    {"grade",
+     "--column --points --lower-grades --zero-missing --out --explain --results --metadata --jobs "
+     "--toolchain --allow-unconfined",
      [](const CommandLine& line) { return line.has("--gradescope") && !line.has("paths"); },
-     "on the autograder that --gradescope writes; add set.txt, roster.csv or a folder \"exercises\" to its zip"},
-    {"grade", "--column --points", grades_as_json,
+     "on the autograder that --gradescope writes"},
+    {"grade", "--column --points --lower-grades --zero-missing", grades_as_json,
      "on JSON, which has each exercise's result and no grades; use --out with a .csv file"},
-    {"grade", "--column --points", [](const CommandLine& line) { return !line.has("--out"); },
+    {"grade", "--column --points --lower-grades --zero-missing",
+     [](const CommandLine& line) { return !line.has("--out"); },
      "without --out, because the grades are only in the table; add --out grades.csv"},
     {"grade", "--points",
      [](const CommandLine& line) { return !line.has("--roster") && !line.has("--metadata"); },

@@ -195,13 +195,14 @@ base::Result<std::vector<ProgramFiles>> programs_in(const std::string& path,
   return all;
 }
 
-base::Result<BuiltProgram> build_program(const ProgramFiles& files) {
+base::Result<BuiltProgram> build_program(const ProgramFiles& files,
+                                         const std::optional<check::FileAccess>& access) {
   auto scratch = check::Scratch::make();
   if (!scratch) return scratch.error();
   BuiltProgram built{std::move(*scratch), {}};
   const fs::path top = fs::path(built.folder->path()) / "hand_in";
   if (const base::Status copied = gather_files(files, top); !copied) return copied.error();
-  built.program = {.run_seconds = kGradedRunSeconds, .confined = true};
+  built.program = {.run_seconds = kGradedRunSeconds, .confined = true, .files = access};
   // A solution has a raft.go too, and often a run.sh that repeats the lab's tests.
   if (check::has_lab_solution(top.string())) return build_graded_solution(top, built.program);
   const fs::path folder = program_folder(top);
@@ -212,6 +213,7 @@ base::Result<BuiltProgram> build_program(const ProgramFiles& files) {
   }
   const Language& language = *language_in(folder);
   built.folder->hand_over();
+  if (access) built.program.files->writable = {built.folder->path()};
   built.program.words = {"sh", "-c", language.run};
   built.program.folder = folder.string();
   const auto output = check::run_command(built.program, language.build, built.folder->path() + "/home");

@@ -3,6 +3,7 @@
 // folder of its own.
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,7 +29,8 @@ struct BuiltProgram {
   check::Program program;  // confined
   std::string warning{};   // for the student; may be empty
 };
-// The error is for the student: what is missing, or the end of the compiler's output.
-base::Result<BuiltProgram> build_program(const ProgramFiles& files);
+// The error is for the student: what is missing, or the end of the compiler's output. `access`: as in Program.
+base::Result<BuiltProgram> build_program(const ProgramFiles& files,
+                                         const std::optional<check::FileAccess>& access);
 
 }  // namespace raftarium::cli

@@ -42,8 +42,10 @@ int check_program(const CheckRequest& request, std::ostream& out, std::ostream& 
 
 struct ProgramGrading {
   bool is_wanted = false;
-  std::vector<std::string> stages;  // empty: all
-  std::size_t jobs = 0;             // 0: one for each available core
+  std::vector<std::string> stages;      // empty: all
+  std::size_t jobs = 0;                 // 0: one for each available core
+  std::vector<std::string> toolchains;  // folders that programs may read, besides the system's
+  bool allows_unconfined = false;       // run programs even if the system cannot hide the teacher's files
 };
 // Builds and runs every submission. Exit code 1: a submission has no program that starts.
 int grade_programs(const GradeRequest& request, const ProgramGrading& grading, std::ostream& out,

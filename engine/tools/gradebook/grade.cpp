@@ -290,13 +290,19 @@ std::optional<Assignment> submitted_assignment(const ReadSubmissions& read,
                                                GradeBook& book) {
   std::map<std::string, std::size_t> files;  // by link
   const classroom::TaskSet* set = nullptr;
+  std::string first_student;  // who names an assignment
   for (const auto& [file, submission] : read) {
     if (!submission.assignment) continue;
+    if (set == nullptr) first_student = classroom::normal_id(submission.student);
     set = &*submission.assignment;
     ++files[to_link(*set)];
   }
   if (set != nullptr && files.size() == 1 && 2 * files.begin()->second > read.size()) {
     book.notes.push_back("Graded by the assignment that the submissions name: " + files.begin()->first);
+    const auto is_of_first = [&](const auto& one) {
+      return !one.second.assignment || classroom::normal_id(one.second.student) == first_student;
+    };
+    if (std::all_of(read.begin(), read.end(), is_of_first)) book.unconfirmed_link = files.begin()->first;
     return assignment_named(*set, more, book);
   }
   for (const auto& [link, count] : files)

@@ -69,6 +69,7 @@ struct GradeBook {
   std::string title;  // of the assignment
   std::vector<std::string>
       assignments;                   // links that the submissions name, if it is unclear which one counts
+  std::string unconfirmed_link;      // of the assignment, if only one student's submissions name it
   std::vector<std::string> notes;    // for the teacher: which rules were assumed
   std::vector<std::string> unknown;  // exercises that count, but are neither built in nor given
   std::map<std::size_t, std::vector<std::string>> remarks;  // by the roster's row

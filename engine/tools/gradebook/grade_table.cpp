@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <set>
 
 #include "base/text.h"
+#include "gradebook/grade_cells.h"
 #include "gradebook/ids.h"
 #include "json/field_reader.h"
 
@@ -33,6 +33,7 @@ struct SchoolSystem {
   std::string_view separators;  // that it reads in a .csv file; empty: any
   Takes takes = Takes::Any;
   Spelling spelling = Spelling::AsRead;
+  bool hides_maximum = false;  // even a new column has a maximum, which the export does not tell
 };
 constexpr std::array<SchoolSystem, 7> kSchoolSystems{{
     {"SIS Login ID", ": ", " (", "", "", ",;", Takes::StudentsAndResults},  // Canvas
@@ -42,13 +43,11 @@ constexpr std::array<SchoolSystem, 7> kSchoolSystems{{
     {"] |", "", " [", " [", "", ",", Takes::StudentsAndMarks, Spelling::AllQuoted},
     {"[Total Pts:", "", " [", " [", "", ",", Takes::StudentsAndMarks, Spelling::AllQuoted},
     // Moodle, in English and German. An item may also have the columns "(Percentage)", "(Letter)" and "(Feedback)".
-    {" (Real)", ": ", " (Real)", "", "", "", Takes::Any, Spelling::DecimalPoint},
-    {" (Punkte)", ": ", " (Punkte)", "", "", ""},
+    {" (Real)", ": ", " (Real)", "", "", "", Takes::Any, Spelling::DecimalPoint, true},
+    {" (Punkte)", ": ", " (Punkte)", "", "", "", Takes::Any, Spelling::AsRead, true},
     {"", ": ", " (", "", "", ""},  // all others
 }};
 constexpr std::array kBrightspaceIds{"orgdefinedid", "username"};
-// Canvas's cells for a student who is excused, or was not given the assignment.
-constexpr std::array kExcused{"ex", "n/a"};
 // Moodle's grading worksheet has one column for the mark, and its maximum in each row.
 struct Worksheet {
   const char* mark;
@@ -136,35 +135,6 @@ base::Result<std::optional<std::size_t>> column_for_marks(const Roster& roster, 
                      json::did_you_mean(marking.column, titles) + "; it has: " + json::list(titles)};
 }
 
-// The first number in a text, in hundredths: "up to 2,5 Score" is 250. Spreadsheets also write "1E+01", "1,000.00" and
-// ".5". Returns 0 if there is none, or if it is too large.
-std::uint64_t hundredths_in(std::string_view text) {
-  constexpr int kMaxDigits = 9;
-  std::size_t at = text.find_first_of("0123456789");
-  if (at == text.npos) return 0;
-  text.remove_prefix(at == 1 && (text[0] == '.' || text[0] == ',') ? 0 : at);
-  const std::string_view number = text.substr(0, text.find_first_not_of("0123456789.,"));
-  text.remove_prefix(number.size());
-  // Only the last sign before a digit is the decimal sign.
-  const std::size_t point = number.find_last_of(".,", number.find_last_not_of(".,"));
-  std::string digits;
-  int wanted = 2;  // digits of the result
-  for (at = 0; at < number.size(); ++at) {
-    if (number[at] == '.' || number[at] == ',') continue;
-    digits += number[at];
-    wanted += at < point ? 1 : 0;
-  }
-  std::int16_t exponent = 0;
-  if (text.size() > 1 && (text[0] == 'e' || text[0] == 'E'))
-    std::from_chars(text.data() + (text[1] == '+' ? 2 : 1), text.data() + text.size(), exponent);
-  wanted += exponent;
-  if (wanted <= 0 || wanted > kMaxDigits) return 0;
-  digits.resize(static_cast<std::size_t>(wanted), '0');
-  std::uint64_t value = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), value);
-  return value;
-}
-
 // In hundredths. Returns 0 if the roster does not tell it.
 std::uint64_t maximum_of(const Roster& roster, std::size_t column) {
   const Table& table = roster.table;
@@ -238,74 +208,198 @@ Table table_without_roster(const GradeBook& book) {
   return table;
 }
 
-// Fills `column` of `table` from the numbers of solved exercises in `whole`. Returns notes for the teacher.
-std::vector<std::string> fill_marks(const GradeBook& book, const Roster& roster, const Table& whole,
-                                    std::size_t column, std::uint64_t maximum, Table& table) {
+// The number of exercises that the student in `row` has solved. Returns nullopt if there is no submission.
+std::optional<std::uint64_t> solved_by(const GradeBook& book, const Roster& roster, std::size_t row) {
+  const std::size_t first = roster.first_row(row);
+  const auto is_theirs = [&](const Grade& grade) { return grade.row == first; };
+  if (std::none_of(book.grades.begin(), book.grades.end(), is_theirs) &&
+      std::none_of(book.turns.begin(), book.turns.end(), is_theirs))
+    return std::nullopt;
+  return hundredths_in(result_cells(book, is_theirs)[book.exercises.size()]) / 100;
+}
+
+// Decides which cells of one column get a new grade, and reports each grade that differs.
+class GradeUpdate {
+ public:
+  GradeUpdate(const Marking& marking, char sign) : marking_(marking), sign_(sign) {}
+
+  // `earned` is in hundredths, or nullopt without a submission.
+  bool replaces(const Roster::Student& student, const std::string& cell,
+                std::optional<std::uint64_t> earned) {
+    const CellChange change = change_of(cell, earned.value_or(0));
+    if (change == CellChange::Excused) excused_.push_back(student.called());
+    if (change == CellChange::Excused || change == CellChange::None) return false;
+    if (!earned && !marking_.zeroes_missing) {
+      ++(change == CellChange::Fills ? ungraded_ : untouched_);
+      return false;
+    }
+    if (change == CellChange::Fills) return true;
+    const std::string grade = decimal(earned.value_or(0), sign_);
+    const std::string why = earned ? "the submission earns " + grade : "there is no submission";
+    if (change == CellChange::Lowers && !marking_.lowers_grades) {
+      conflicts_.push_back(base::text(student.called(), ": keeps ", cell, ", although ", why));
+      ++kept_;
+      return false;
+    }
+    conflicts_.push_back(base::text(student.called(),
+                                    change == CellChange::Raises ? ": raised" : ": changed", " from ", cell,
+                                    " to ", grade));
+    return true;
+  }
+
+  void report(GradeTables& tables) const {
+    tables.conflicts = conflicts_;
+    const auto note = [&](std::size_t count, const char* what, const char* advice = "",
+                          const char* control = "") {
+      if (count > 0)
+        tables.notes.push_back(base::text(what, base::counted(count, "student"), advice, control, "."));
+    };
+    note(kept_, "The roster's grade was kept for ", " whose new grade may be lower. Replace it",
+         marking_.controls.lower_grades);
+    note(untouched_, "The roster's grade was kept for ", " without a submission");
+    note(ungraded_, "No grade was given to ", " without a submission. Give a 0",
+         marking_.controls.zero_missing);
+    if (!excused_.empty())
+      tables.notes.push_back("Excused students get no grade: " + base::listed(excused_, "and") + ".");
+  }
+
+ private:
+  const Marking& marking_;
+  char sign_;
+  std::vector<std::string> conflicts_;
+  std::vector<std::string> excused_;
+  std::size_t kept_ = 0;       // conflicts in which the roster's grade stays
+  std::size_t untouched_ = 0;  // students with a grade, but no submission
+  std::size_t ungraded_ = 0;   // students with neither
+};
+
+// Fills `column` of the table to import. `maximum` is in hundredths; 0: one point for each exercise.
+void fill_marks(const GradeBook& book, const Roster& roster, const Marking& marking, std::size_t column,
+                std::uint64_t maximum, GradeTables& tables) {
+  Table& table = tables.to_import;
   const std::uint64_t count = std::max<std::uint64_t>(book.exercises.size(), 1);
   const char sign = decimal_sign(roster.table, table.separator, system_of(roster.table));
   if (maximum == 0) maximum = 100 * count;
-  std::size_t replaced = 0;
-  std::vector<std::string> excused;
+  GradeUpdate update(marking, sign);
+  std::vector<Row> rows;
   for (std::size_t row = 0; row < table.rows.size(); ++row) {
-    if (!roster.students[row].is_person()) continue;
     std::string& cell = table.rows[row][column];
-    if (std::count(kExcused.begin(), kExcused.end(), plain_id(cell)) > 0) {
-      excused.push_back(roster.students[row].called());
-      continue;
+    if (roster.students[row].is_person()) {
+      std::optional<std::uint64_t> mark = solved_by(book, roster, row);
+      if (mark) mark = (*mark * maximum + count / 2) / count;
+      if (update.replaces(roster.students[row], cell, mark)) cell = decimal(mark.value_or(0), sign);
+      // An import stores an empty cell too, which would delete a grade that was entered since the export.
+      if (system_of(roster.table).takes != Takes::Any && change_of(cell, 0) == CellChange::Fills) continue;
     }
-    const std::uint64_t solved = hundredths_in(whole.rows[row][whole.header.size() - kSums.size()]) / 100;
-    const std::uint64_t mark = (solved * maximum + count / 2) / count;
-    replaced += cell.find_first_of("0123456789") != cell.npos && hundredths_in(cell) != mark ? 1 : 0;
-    cell = decimal(mark, sign);
+    rows.push_back(std::move(table.rows[row]));
   }
+  table.rows = std::move(rows);
   const bool has_turns = !book.exercises.empty() && book.exercises.back().starts_with("turn:");
-  std::vector<std::string> notes{
-      base::text("The column \"", table.header[column], "\" has the grades: ", decimal(maximum, sign),
-                 " for solving ", count, has_turns ? " task" : " exercise", count == 1 ? "." : "s.")};
+  tables.notes.push_back(base::text("The column \"", table.header[column],
+                                    "\" has the grades: ", decimal(maximum, sign), " for solving ", count,
+                                    has_turns ? " task" : " exercise", count == 1 ? "." : "s."));
   if (!book.has_set)
-    notes.emplace_back("No assignment was given, so every exercise that any student submitted counts.");
-  if (replaced > 0)
-    notes.push_back(base::text(
-        replaced, replaced == 1 ? " earlier grade in it was" : " earlier grades in it were", " replaced."));
-  if (!excused.empty())
-    notes.push_back("Excused students get no grade: " + base::listed(excused, "and") + ".");
-  return notes;
+    tables.notes.emplace_back(
+        "No assignment was given, so every exercise that any student submitted counts.");
+  update.report(tables);
+}
+
+// In a table without a column for marks, "solved" is the grade. Restores the results that `roster`, a saved table of
+// the same assignment, has for each student who keeps that grade.
+void keep_saved_results(const GradeBook& book, const Roster& roster, const Marking& marking,
+                        GradeTables& tables) {
+  const Row& saved = roster.table.header;
+  const auto is_saved = [&](const std::string& name) {
+    return std::count(saved.begin(), saved.end(), name) > 0;
+  };
+  if (!roster.was_graded ||
+      (book.has_set && !std::all_of(book.exercises.begin(), book.exercises.end(), is_saved)))
+    return;
+  GradeUpdate update(marking, '.');
+  for (std::size_t row = 0; row < roster.students.size(); ++row) {
+    const Roster::Student& student = roster.students[row];
+    if (!student.is_person()) continue;
+    std::optional<std::uint64_t> solved = solved_by(book, roster, row);
+    if (solved) *solved *= 100;
+    const std::string& earlier = student.saved_sums.front();
+    if (change_of(earlier, solved.value_or(0)) == CellChange::None ||
+        update.replaces(student, earlier, solved))
+      continue;
+    Row& cells = tables.to_import.rows[row];
+    auto cell = cells.end() - std::ssize(kSums) - std::ssize(book.exercises);
+    for (const std::string& name : book.exercises) {
+      const auto column =
+          static_cast<std::size_t>(std::find(saved.begin(), saved.end(), name) - saved.begin());
+      if (column < saved.size()) *cell = roster.table.rows[row][column];
+      ++cell;
+    }
+    std::copy(student.saved_sums.begin(), student.saved_sums.end(), cell);
+  }
+  update.report(tables);
+}
+
+// A share of the maximum is only right if the exercises that count are those that the teacher has assigned.
+base::Status check_assignment_known(const GradeBook& book, const Marking& marking) {
+  if (book.has_set && book.unconfirmed_link.empty()) return {};
+  std::string link = book.unconfirmed_link;
+  for (std::size_t i = 0; !book.has_set && i < book.exercises.size(); ++i)
+    link += (i == 0 ? "?set=" : "+") + book.exercises[i];
+  return base::Error{
+      base::text("No grades yet: the assignment is unknown. Give its link", marking.controls.assignment,
+                 book.has_set ? ". Only one student's submission names it, and students can edit it: "
+                              : ". The submitted exercises are ",
+                 link)};
+}
+
+// The columns of an LMS's export that describe the students. They come before the first grade. In Canvas, the teacher's
+// notes follow "Section".
+std::vector<bool> student_columns(const Row& header, const SchoolSystem& system) {
+  std::vector<bool> found;
+  bool is_of_students =
+      system.takes != Takes::IdsAndMarks;  // Brightspace has too many kinds of grades to tell
+  for (const std::string& heading : header) {
+    if (!title_in(heading, system).empty()) is_of_students = false;
+    found.push_back(is_of_students || identifies_students(heading));
+    if (system.takes == Takes::StudentsAndResults && heading == "Section") is_of_students = false;
+  }
+  return found;
+}
+
+// Has none of the export's grades, so that importing it by mistake restores no old ones.
+Table details_of(Table whole, const Table& exported) {
+  const std::vector<bool> is_kept = student_columns(exported.header, system_of(exported));
+  for (std::size_t column = is_kept.size(); column-- > 0;) {
+    if (!is_kept[column]) whole.erase_columns(column, 1);
+  }
+  return whole;
 }
 
 // The columns of its own export that an import is given, beside the one for the marks.
 std::vector<bool> imported_columns(const Table& exported, const SchoolSystem& system) {
   const Row& header = exported.header;
   std::vector<bool> is_imported(header.size(), system.takes == Takes::Any);
-  if (system.takes == Takes::IdsAndMarks) {
-    for (const char* heading : kBrightspaceIds) {
-      if (const auto column = column_headed(exported, heading)) is_imported[*column] = true;
-    }
-    if (std::count(is_imported.begin(), is_imported.end(), true) == 0)
-      is_imported.flip();  // it has other ids
-    if (const auto last = column_headed(exported, system.sign)) is_imported[*last] = true;
-  } else if (system.takes != Takes::Any) {
-    // The students' columns come before the first grade. In Canvas, the teacher's notes follow "Section".
-    bool is_of_students = true;
-    for (std::size_t column = 0; column < header.size(); ++column) {
-      if (!title_in(header[column], system).empty()) is_of_students = false;
-      is_imported[column] = is_of_students || identifies_students(header[column]);
-      if (system.takes == Takes::StudentsAndResults && header[column] == "Section") is_of_students = false;
-    }
+  if (system.takes == Takes::Any) return is_imported;
+  for (const char* heading : kBrightspaceIds) {
+    const auto column = column_headed(exported, heading);
+    if (column && system.takes == Takes::IdsAndMarks) is_imported[*column] = true;
   }
+  if (std::count(is_imported.begin(), is_imported.end(), true) == 0)
+    is_imported = student_columns(header, system);
+  if (const auto last = column_headed(exported, system.sign); last && system.takes == Takes::IdsAndMarks)
+    is_imported[*last] = true;
   return is_imported;
 }
 
 // Warns of what is lost by grading with a saved table instead of a new export.
-std::vector<std::string> notes_on_saved_table(const GradeBook& book, const Roster& roster) {
+std::vector<std::string> notes_on_saved_table(const Roster& roster, const Table& fresh) {
   if (!roster.was_graded) return {};
   std::vector<std::string> notes{
       "The roster is a saved grade table. For an LMS, grade with a new export instead: an import of old rows can be "
       "skipped, or overwrite newer grades."};
   for (std::size_t row = 0; row < roster.students.size(); ++row) {
     const Roster::Student& student = roster.students[row];
-    const std::string& saved = student.saved_remarks;
-    if (student.is_person() && !saved.empty() && saved != kNoSubmission &&
-        saved != remarks_of(book, roster, row))
+    const std::string& saved = student.saved_sums.back();
+    if (student.is_person() && !saved.empty() && saved != kNoSubmission && saved != fresh.rows[row].back())
       notes.push_back(
           base::text("The earlier remark on ", student.called(), " was replaced: \"", saved, '"'));
   }
@@ -366,7 +460,8 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   const Table whole = to_table(book, roster);
   GradeTables tables{whole, std::nullopt, {}};
   if (roster == nullptr) return tables;
-  const Roster cleared = without_results(*roster, book);
+  const Roster& given = *roster;
+  const Roster cleared = without_results(given, book);
   roster = &cleared;
   const auto found = column_for_marks(*roster, marking);
   if (!found) return found.error();
@@ -377,19 +472,27 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   std::optional<std::size_t> marks = *found;
   std::uint64_t maximum = marking.hundredths;
   if (marks && maximum == 0) maximum = maximum_of(*roster, *marks);
+  if (maximum == 0 && (marks || system.hides_maximum))
+    return base::Error{base::text("No grades yet: the roster does not tell the maximum points",
+                                  marks ? " of \"" + roster->table.header[*marks] + '"' : "", ". Give them",
+                                  marking.controls.maximum, ".")};
+  if (const auto known = check_assignment_known(book, marking); !known && maximum > 0) return known.error();
   const std::vector<bool> is_imported = imported_columns(roster->table, system);
   for (std::size_t column = is_imported.size(); column-- > 0;) {
     if (column == *found || is_imported[column]) continue;
     table.erase_columns(column, 1);
     if (marks && column < *marks) --*marks;
   }
-  if (table.header.size() < whole.header.size()) tables.details = whole;
+  if (table.header.size() < whole.header.size()) tables.details = details_of(whole, roster->table);
   if (!system.separators.empty() && !system.separators.contains(table.separator))
     table.separator = system.separators.front();
   table.quotes_all = system.spelling == Spelling::AllQuoted;
-  tables.notes = notes_on_saved_table(book, *roster);
+  const bool has_marks = marks || !takes_results || maximum > 0 || !marking.title.empty();
+  if (!has_marks) keep_saved_results(book, given, marking, tables);
+  const std::vector<std::string> notes = notes_on_saved_table(*roster, has_marks ? whole : table);
+  tables.notes.insert(tables.notes.begin(), notes.begin(), notes.end());
+  if (!has_marks) return tables;
   if (!marks) {
-    if (takes_results && maximum == 0 && marking.title.empty()) return tables;  // "solved" is the mark
     // The last column of Brightspace has to stay the last.
     marks = takes_results ? table.header.size() - kSums.size()
                           : column_headed(table, system.sign).value_or(table.header.size());
@@ -400,15 +503,16 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
     for (std::size_t row = 0; row < table.rows.size(); ++row)
       table.rows[row].insert(table.rows[row].begin() + at, roster->students[row].is_maximum ? most : "");
   }
-  std::vector<std::string> notes = fill_marks(book, *roster, whole, *marks, maximum, table);
-  if (!*found && !marking.title.empty() && !mark_columns(*roster).empty())
-    notes.insert(notes.begin() + 1, "That column is new. To fill an existing one, choose it" +
-                                        marking.how_to_choose + ": " + json::list(mark_columns(*roster)) +
-                                        ".");
-  tables.notes.insert(tables.notes.end(), notes.begin(), notes.end());
   for (std::size_t row = 0; takes_results && row < table.rows.size(); ++row) {
     if (roster->students[row].is_maximum) table.rows[row][table.header.size() - kSums.size()] = kReadOnly;
   }
+  const auto first_note = std::ssize(tables.notes);
+  fill_marks(book, *roster, marking, *marks, maximum, tables);
+  if (!*found && !marking.title.empty() && !mark_columns(*roster).empty())
+    tables.notes.insert(tables.notes.begin() + first_note + 1,
+                        base::text("That column is new. To fill an existing one, choose it",
+                                   marking.controls.column, ": ", json::list(mark_columns(*roster)), "."));
+  if (table.rows.size() < whole.rows.size()) tables.details = details_of(whole, roster->table);
   return tables;
 }
 

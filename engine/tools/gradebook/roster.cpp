@@ -114,17 +114,18 @@ void find_header(Table& table, const std::set<std::string>& handed_in) {
   rows.erase(rows.begin(), header + 1);
 }
 
-// Returns each row's remarks, or nullopt if the table has no kSums. Remarks contain addresses, which would be taken for
-// ids.
-std::optional<Row> erase_sums(Table& table) {
+// Returns each row's cells in kSums, or nullopt if the table has none. Remarks contain addresses, which would be taken
+// for ids.
+std::optional<std::vector<Row>> erase_sums(Table& table) {
   const Row& header = table.header;
-  for (std::optional<Row> remarks;;) {
+  for (std::optional<std::vector<Row>> sums;;) {
     const auto found = std::search(header.begin(), header.end(), kSums.begin(), kSums.end());
-    if (found == header.end()) return remarks;
-    const auto first = static_cast<std::size_t>(found - header.begin());
-    remarks.emplace();
-    for (const Row& row : table.rows) remarks->push_back(row[first + kSums.size() - 1]);
-    table.erase_columns(first, kSums.size());
+    if (found == header.end()) return sums;
+    const auto first = found - header.begin();
+    sums.emplace();
+    for (const Row& row : table.rows)
+      sums->emplace_back(row.begin() + first, row.begin() + first + std::ssize(kSums));
+    table.erase_columns(static_cast<std::size_t>(first), kSums.size());
   }
 }
 
@@ -211,8 +212,8 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
   wanted.erase("");
   find_header(*table, wanted);
   Roster roster;
-  const std::optional<Row> remarks = erase_sums(*table);
-  roster.was_graded = remarks.has_value();
+  const auto sums = erase_sums(*table);
+  roster.was_graded = sums.has_value();
   const Row& header = table->header;
   const std::vector<bool> is_id = id_columns(*table, wanted);
   if (std::count(is_id.begin(), is_id.end(), true) == 0) {
@@ -246,7 +247,7 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
     student.is_other = (student.ids.empty() && classroom::normal_id(student.name).empty()) ||
                        is_one(kOtherRows, student.name) || is_sum(row, student, roster, wanted);
     if (!student.is_person()) student.ids.clear();
-    if (remarks) student.saved_remarks = (*remarks)[roster.students.size()];
+    if (sums) student.saved_sums = (*sums)[roster.students.size()];
     roster.students.push_back(std::move(student));
   }
   roster.table = std::move(*table);

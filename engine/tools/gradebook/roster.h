@@ -22,10 +22,10 @@ struct Roster {
     std::string name;
     // All ids of this student (e-mail, login, number), normalized by normal_id().
     std::vector<std::string> ids;
-    bool is_maximum = false;      // not a student: Canvas's row "Points Possible"
-    bool is_other = false;        // not a student either: "Manual Posting", Canvas's test student, a sum
-    std::string inner_id{};       // the one of `ids` that is only the system's own number; may be empty
-    std::string saved_remarks{};  // its cell in "remarks", if the roster is a saved grade table
+    bool is_maximum = false;  // not a student: Canvas's row "Points Possible"
+    bool is_other = false;    // not a student either: "Manual Posting", Canvas's test student, a sum
+    std::string inner_id{};   // the one of `ids` that is only the system's own number; may be empty
+    Row saved_sums{};         // its cells in kSums, if the roster is a saved grade table
 
     bool is_person() const { return !is_maximum && !is_other; }
     std::string called() const { return name.empty() && !ids.empty() ? ids.front() : name; }

@@ -62,8 +62,9 @@ TEST_CASE("Latin, Greek and Cyrillic names are the same in capitals, and without
 }
 
 TEST_CASE("A roster without a header offers no columns") {
+  const Assignment week{"", {"longest_log"}, {}};
   const Roster roster = read_roster("course.csv", "Ada,ada@example.org\nKim,kim@example.org\n").value();
-  const GradeBook book = grade({longest_log_of("a.json", "ada@example.org")}, {}, &roster);
+  const GradeBook book = grade({{longest_log_of("a.json", "ada@example.org")}}, {}, &roster, &week);
   EXPECT(mark_columns(roster).empty());
   const GradeTables tables = to_tables(book, &roster, {"", "Week 3", 1000}).value();
   EXPECT(tables.to_import.rows.at(0).at(3) == "10");
@@ -76,8 +77,8 @@ TEST_CASE("Grading again with the saved table replaces the added columns") {
   const auto graded = [](const std::string& csv, const std::vector<HandedIn>& files,
                          const Marking& marking) {
     const Roster roster = read_roster("course.csv", csv, ids_in(files)).value();
-    const GradeTables tables = to_tables(grade(files, {}, &roster), &roster, marking).value();
-    return tables.details.value_or(tables.to_import);
+    const Assignment week{"", {"longest_log"}, {}};
+    return to_tables(grade({files}, {}, &roster, &week), &roster, marking).value().to_import;
   };
   const auto by_heading = [](const Table& table) {
     std::multimap<std::string, Row> columns;
@@ -94,10 +95,13 @@ TEST_CASE("Grading again with the saved table replaces the added columns") {
         "Name,Email,longest_log\nAda,ada@example.org,oral\nBen,ben@example.org,\n",
         "Student,ID,SIS Login ID,Week 3 (1)\nPoints Possible,,,10\nAda,11,ada,\nBen,12,ben,\n",
         "Username,Week 3 [Total Pts: 6 Score] |77\nada,\nben,\n"}) {
-    for (const Marking& marking : {Marking{"", "Week 3"}, Marking{"", "", 1000}, Marking{}}) {
+    for (Marking marking : {Marking{"", "Week 3", 600}, Marking{"", "", 1000}, Marking{}}) {
+      // Without Blackboard's own column, nothing in the saved table tells that it is for Blackboard.
+      if (marking.title.empty() && std::string_view(course).starts_with("Username")) continue;
+      marking.zeroes_missing = true;
       INFO(course, marking.title, marking.hundredths);
       const Table saved = graded(course, early, marking);
-      EXPECT(saved.rows.back().back() == "No submission");
+      EXPECT(saved.rows.back().back() == (saved.header.back() == "remarks" ? "No submission" : "0"));
       EXPECT(by_heading(graded(to_csv(saved), all, marking)) == by_heading(graded(course, all, marking)));
     }
   }

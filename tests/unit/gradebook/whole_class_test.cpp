@@ -229,7 +229,7 @@ TEST_CASE("A class of 180 gets the right marks in five school systems, with ever
     collector.add("class.zip", test::zip(files));
     const Roster roster = read_roster("roster.csv", listed).value();
     const GradeBook book = grade(collector.take(), {}, &roster, &week);
-    const auto tables = to_tables(book, &roster, {"Week 3", "", 100 * school.points});
+    const auto tables = to_tables(book, &roster, {"Week 3", "", 100 * school.points, false, true});
     REQUIRE_MESSAGE(tables.ok(), tables.error().message);
     const Table& remarked = tables->details ? *tables->details : tables->to_import;
     const std::size_t above = roster.table.rows.size() - kClassSize;

@@ -164,6 +164,7 @@ base::Result<BuiltSolution> build_lab_solution(const std::string& folder, Progra
   }
   auto scratch = Scratch::make();
   if (!scratch) return scratch.error();
+  if (limits.files) limits.files->writable = {(*scratch)->path()};
   SolutionBuilder builder({std::move(*scratch), std::move(limits)}, options);
   return builder.build(top, package);
 }

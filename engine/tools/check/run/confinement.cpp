@@ -3,22 +3,17 @@
 #include <fcntl.h>
 #include <grp.h>
 #include <sched.h>
-#include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <sys/stat.h>
 #include <sys/utsname.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
 #include <cstring>
-#include <filesystem>
 #include <string_view>
-#include <system_error>
 
 #include "base/text.h"
 
@@ -26,30 +21,9 @@ namespace raftarium::check {
 
 namespace {
 
-constexpr std::string_view kTmp = "/tmp/";
 constexpr rlim_t kMaxProcesses = 512;       // threads count too
 constexpr rlim_t kProcessesOfOwner = 3584;  // room for what a user who is not root runs besides
 constexpr rlim_t kMaxWrittenFileBytes = 256U << 20U;
-
-// The folders directly in /tmp that lead to `paths`, as they are written or through symbolic links.
-std::vector<std::string> folders_in_tmp(const std::vector<std::string>& paths) {
-  namespace fs = std::filesystem;
-  std::error_code error;
-  const std::string real_tmp = (fs::canonical("/tmp", error) / "").string();
-  std::vector<std::string> folders;
-  const auto keep = [&](const std::string& path, std::string_view tmp) {
-    if (!path.starts_with(tmp) || tmp.empty() || path.size() == tmp.size()) return;
-    const std::string folder =
-        base::text(kTmp, path.substr(tmp.size(), path.find('/', tmp.size()) - tmp.size()));
-    if (std::count(folders.begin(), folders.end(), folder) == 0 && fs::is_directory(folder, error))
-      folders.push_back(folder);
-  };
-  for (const std::string& path : paths) {
-    keep(fs::path(path).lexically_normal().string(), kTmp);
-    keep(fs::weakly_canonical(path, error).string(), real_tmp);
-  }
-  return folders;
-}
 
 // Before Linux 5.14, RLIMIT_NPROC counts a user's processes in all user namespaces together.
 bool kernel_counts_by_namespace() {
@@ -88,8 +62,8 @@ int status_of_child(pid_t child) {
 
 }  // namespace
 
-Confinement::Confinement(const std::vector<std::string>& needed, std::size_t jobs)
-    : kept_(folders_in_tmp(needed)), jobs_(jobs), counts_by_namespace_(kernel_counts_by_namespace()) {
+Confinement::Confinement(const std::optional<FileAccess>& files, std::size_t jobs)
+    : root_(files), jobs_(jobs), counts_by_namespace_(kernel_counts_by_namespace()) {
   const bool is_root = ::geteuid() == 0;
   const uid_t user = is_root ? kNobodyUser : ::geteuid();
   const gid_t group = is_root ? kNobodyUser : ::getegid();
@@ -102,7 +76,7 @@ bool Confinement::enter() {
   const bool was_root = ::geteuid() == 0;
   if (was_root) {
     is_isolated_ = ::unshare(kSpaces) == 0;
-    if (is_isolated_) mount_own_tmp();
+    if (is_isolated_ && root_ && !root_->enter()) return false;
     if (::setgroups(0, nullptr) != 0 || ::setgid(kNobodyUser) != 0 || ::setuid(kNobodyUser) != 0)
       return false;
   }
@@ -110,8 +84,10 @@ bool Confinement::enter() {
   const bool has_own_user = ::unshare(CLONE_NEWUSER | (is_isolated_ ? 0 : kSpaces)) == 0;
   if (has_own_user && !is_isolated_) {
     is_isolated_ = true;
-    if (map_own_user()) mount_own_tmp();
+    const bool is_mapped = map_own_user();
+    if (root_ && !(is_mapped && root_->enter())) return false;
   }
+  if (root_ && !is_isolated_) return false;
   const rlim_t shared = kMaxProcesses * jobs_ + (was_root ? 0 : kProcessesOfOwner);
   const rlim_t most = has_own_user && counts_by_namespace_ ? kMaxProcesses : shared;
   const rlimit processes{most, most};
@@ -130,26 +106,6 @@ bool Confinement::map_own_user() const {
                          write_setting("/proc/self/gid_map", group_map_);
   ::prctl(PR_SET_DUMPABLE, 0);
   return is_mapped;
-}
-
-// All servers have the same process id, so they would collide in files such as the JVM's /tmp/hsperfdata_USER/PID.
-void Confinement::mount_own_tmp() {
-  // Otherwise the mounts would propagate to the whole system.
-  if (::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) return;
-  const int working_folder = ::open(".", O_PATH | O_CLOEXEC);
-  if (working_folder < 0) return;
-  // Relative paths still lead into the old /tmp after the new one covers it.
-  if (::chdir("/tmp") == 0 &&
-      ::mount("tmpfs", "/tmp", "tmpfs", MS_NOSUID | MS_NODEV, "size=256m,mode=1777") == 0) {
-    const auto keep = [](const std::string& folder) {
-      return ::mkdir(folder.c_str(), 0755) == 0 &&
-             ::mount(folder.c_str() + kTmp.size(), folder.c_str(), nullptr, MS_BIND | MS_REC, nullptr) == 0;
-    };
-    has_own_tmp_ = std::all_of(kept_.begin(), kept_.end(), keep);
-    if (!has_own_tmp_) ::umount2("/tmp", MNT_DETACH);
-  }
-  if (::fchdir(working_folder) != 0) ::_exit(126);
-  ::close(working_folder);
 }
 
 // The kernel drops the signals that process 1 sends to itself, so abort() there ends in a segmentation fault. Therefore

@@ -16,8 +16,6 @@
 #include <csignal>
 #include <cstring>
 #include <filesystem>
-#include <iterator>
-#include <sstream>
 #include <system_error>
 #include <utility>
 
@@ -68,8 +66,8 @@ void close_from(unsigned first) {
   close_from(kReport + 1);
   std::signal(SIGPIPE, SIG_DFL);
   set_limit(RLIMIT_CORE, 0);
-  if (!program.folder.empty() && ::chdir(program.folder.c_str()) != 0) give_up();
   if (confinement != nullptr && !confinement->enter()) give_up();
+  if (!program.folder.empty() && ::chdir(program.folder.c_str()) != 0) give_up();
   ::mkdir(own_folder.c_str(), 0700);   // as the user of the program; it exists after a restart
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);  // a change of the user clears it
   if (confinement != nullptr && confinement->is_isolated()) Confinement::continue_in_own_tree(kReport);
@@ -95,17 +93,12 @@ std::vector<std::string> environment_of(const Program& program, const std::strin
   return all;
 }
 
-// The paths that a confined program must still reach if they are in /tmp.
-std::vector<std::string> paths_needed(const Program& program, const std::string& own_folder) {
-  std::vector<std::string> paths{program.folder, own_folder};
-  std::copy_if(program.words.begin(), program.words.end(), std::back_inserter(paths),
-               [](const std::string& word) { return word.starts_with('/'); });
-  for (char** one = environ; *one != nullptr; ++one) {
-    if (!std::string_view(*one).starts_with("PATH=")) continue;
-    std::istringstream folders(std::strchr(*one, '=') + 1);
-    for (std::string folder; std::getline(folders, folder, ':');) paths.push_back(folder);
-  }
-  return paths;
+std::optional<FileAccess> files_of(const Program& program, const std::string& own_folder) {
+  std::optional<FileAccess> files = program.files;
+  const std::string scratch = std::filesystem::path(own_folder).parent_path().string();
+  if (files && std::count(files->writable.begin(), files->writable.end(), scratch) == 0)
+    files->writable.push_back(scratch);
+  return files;
 }
 
 std::vector<char*> pointers_to(std::vector<std::string>& texts) {
@@ -156,18 +149,13 @@ std::int64_t real_now_us() {
   return std::chrono::duration_cast<std::chrono::microseconds>(now).count();
 }
 
-Isolation available_isolation() {
-  Confinement confinement({}, 1);
+bool can_confine() {
+  Confinement confinement(FileAccess{}, 1);
   const pid_t child = ::fork();
-  if (child == 0) {
-    confinement.enter();
-    if (confinement.has_own_tmp()) ::_exit(static_cast<int>(Isolation::OwnNetworkAndTmp));
-    ::_exit(static_cast<int>(confinement.is_isolated() ? Isolation::OwnNetwork : Isolation::None));
-  }
+  if (child == 0) ::_exit(confinement.enter() ? 0 : 1);
   int status = 0;
-  const bool has_answered = child > 0 && ::waitpid(child, &status, 0) == child && WIFEXITED(status) &&
-                            WEXITSTATUS(status) <= static_cast<int>(Isolation::OwnNetworkAndTmp);
-  return has_answered ? static_cast<Isolation>(WEXITSTATUS(status)) : Isolation::None;
+  return child > 0 && ::waitpid(child, &status, 0) == child && WIFEXITED(status) &&
+         WEXITSTATUS(status) == 0;
 }
 
 base::Result<std::unique_ptr<Scratch>> Scratch::make() {
@@ -199,7 +187,7 @@ base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
   const std::vector<char*> word_pointers = pointers_to(words);
   const std::vector<char*> environment_pointers = pointers_to(environment);
   std::optional<Confinement> confinement;
-  if (program.confined) confinement.emplace(paths_needed(program, own_folder), program.jobs);
+  if (program.confined) confinement.emplace(files_of(program, own_folder), program.jobs);
   Pipe input;
   Pipe printed;
   Pipe errors;

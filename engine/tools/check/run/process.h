@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "check/run/private_root.h"
 #include "output/temporary.h"
 
 namespace raftarium::check {
@@ -26,8 +27,10 @@ struct Program {
   std::int64_t answer_seconds = 10;  // real time for init_ok, and for each tick_ok
   std::int64_t run_seconds = 300;    // real time for one run in virtual time; 0: no limit
   std::int64_t memory_mb = 2048;     // of each process; 0: no limit
-  // For a stranger's program: no network, its own /tmp, few processes, small files, a bare environment, not root.
+  // For a stranger's program: no network, few processes, small files, a bare environment, not root.
   bool confined = false;
+  // With `confined`: all files that it sees, besides the Scratch that has its own folder. nullopt: the whole system's.
+  std::optional<FileAccess> files{};
   // Its interface shows roles and applied entries, but no appends or votes. So no stage demands those.
   bool hides_log = false;
   // Runs at once. Where processes cannot be counted apart, their limits add up.
@@ -43,9 +46,8 @@ struct Program {
 // Microseconds of a clock that never goes back.
 std::int64_t real_now_us();
 
-// What this system can give each confined program.
-enum class Isolation : std::uint8_t { None, OwnNetwork, OwnNetworkAndTmp };
-Isolation available_isolation();
+// Whether this system can confine a program to some files. Ubuntu 24.04's AppArmor, for one, allows it only for root.
+bool can_confine();
 
 // A new folder for temporary files. It is removed with this object, or when a signal ends the program.
 class Scratch {
