@@ -48,7 +48,7 @@ test('a link opens the dialog, and files are added one by one', async ({ open })
   await page.setInputFiles('#grading-files', given('week_3_ben.docx'));
   await page.waitForSelector('#grading-told >> text=Add the roster');
   await page.setInputFiles('#grading-files', given('brightspace_orgid.csv'));
-  assert.match(await saved(page, '#grading-details'), /#0012345,Okri,Ben,,#,1,1,1,3,/);
+  assert.match(await saved(page, '#grading-details'), /#0012345,Okri,Ben,1,1,1,3,/);
 
   // Two students' files may have one name.
   for (const name of ['ada.json', 'siobhan_types_her_email.json']) {
@@ -56,6 +56,53 @@ test('a link opens the dialog, and files are added one by one', async ({ open })
     await page.setInputFiles('#grading-files', file);
   }
   await page.waitForSelector('#grading >> text=Submission files: 3.');
+});
+
+// Ben's late file earns two thirds of the maximum.
+async function lateFile(open, roster, options) {
+  const lab = await open('?set=longest_log+split_vote+four_servers&title=Week+3', options);
+  await lab.page.setInputFiles('#files', [{ name: 'export.csv', mimeType: 'text/csv', buffer: Buffer.from(roster) },
+    { name: 'ben.json', mimeType: 'application/json', buffer: readFileSync(given('ben_0012345.json')) }]);
+  return lab;
+}
+
+test('a late file lowers no grade unless the teacher asks', async ({ open, picture }) => {
+  const lab = await lateFile(open, 'Student,ID,SIS Login ID,Section,Week 3 (7)\nPoints Possible,,,,6\n' +
+    'Ada,1,ada,A,5.5\nBen,2,0012345,A,5\nCy,3,cy,A,\n');
+  const { page } = lab;
+  const grades = async () => (await saved(page, '#grading-save')).match(/(?<=,A,)[^,]*/g);
+  assert.deepEqual(await grades(), ['5.5', '5']);
+  await page.waitForSelector('#grading >> text=Ben: keeps 5, although the submission earns 4');
+  await picture(lab, 'page-grading-conflicts');
+  await page.check('#grading-zero');
+  assert.deepEqual(await grades(), ['5.5', '5', '0']);
+  await page.uncheck('#grading-zero');
+  await page.check('#grading-lower');
+  assert.deepEqual(await grades(), ['5.5', '4']);
+  await page.setInputFiles('#grading-files', given('ada.json'));
+  assert.ok(!await page.isChecked('#grading-lower'), 'the teacher has not seen the new conflicts');
+});
+
+test('the maximum is asked for, takes a comma, and can be saved at once', async ({ open, picture }) => {
+  const lab = await lateFile(open, 'First name,ID number,Assignment: Week 3 (Real)\nBen,0012345,-\n',
+    { viewport: { width: 390, height: 664 } });
+  const { page } = lab;
+  const type = async (text) => {
+    await page.fill('#grading-points', '');
+    await page.type('#grading-points', text);
+  };
+  await page.waitForSelector('#grading-told >> text=does not tell the maximum points');
+  assert.ok(await page.isHidden('#grading-save'));
+  for (const [text, grade] of [['4,5', '3'], ['1.5', '1'], [' 30 ', '20'], [',75', '0.50']]) {
+    await type(text);
+    assert.equal(/0012345,([^,]*)/.exec(await saved(page, '#grading-save'))[1], grade, text);
+  }
+  await picture(lab, 'page-grading-telephone');
+  for (const text of ['1,000', '0', '-3', '20000', 'ten']) {
+    await type(text);
+    await page.click('#grading-save');
+    await page.waitForSelector(`#grading-told >> text=got "${text}"`);
+  }
 });
 
 test('a roster alone asks for the submissions', async ({ open }) => {
