@@ -1,4 +1,5 @@
 """What the tests of `check` and `grade --programs` share."""
+import functools
 import io
 import json
 import os
@@ -81,6 +82,12 @@ def has_namespaces():
                                                       **(NOBODY if os.geteuid() == 0 else {})).returncode == 0
 
 
+@functools.cache
+def grading():
+    """The command for grading programs, also on a system that cannot confine them."""
+    return "grade --programs" + ("" if has_namespaces() else " --allow-unconfined")
+
+
 def write(folder, files):
     for name, content in files.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
@@ -106,7 +113,7 @@ def tarred(files):
 
 def grade(space, line, cli=None, **how):
     """Returns the feedback of each submission, its score, and the standard error."""
-    done = subprocess.run([cli or space.cli, "grade", "--programs", "--out", "json", *line.split()],
+    done = subprocess.run([cli or space.cli, *grading().split(), "--out", "json", *line.split()],
                           capture_output=True, text=True, check=False, **{"cwd": space.folder, "env": SYSTEM, **how})
     grades = json.loads(done.stdout or "[]")
     return ({one["name"]: "".join(test["output"] for test in one["tests"]) for one in grades},

@@ -7,7 +7,7 @@ import zipfile
 
 import pytest
 
-from check_support import HERE, KIT, ODD, PAPER, SKELETONS, long_except, needs_system_python, write
+from check_support import HERE, KIT, ODD, PAPER, SKELETONS, grading, long_except, needs_system_python, write
 
 STAGES = ("election", "replication", "persistence", "reads")
 SCENARIOS = [file.stem for stage in STAGES for file in sorted((KIT / "stages").glob(f"{stage}_*.json"))]
@@ -233,7 +233,7 @@ def test_grades_of_broken_submissions(space, monkeypatch):
         "broken/run.sh": "", "broken/build.sh": "echo raft.c:1: expected a semicolon; exit 1",
         "limits/run.sh": 'echo "uid $(id -u) files $(ulimit -f) home $HOME. $GRADER_ONLY." >&2'})
     monkeypatch.setenv("GRADER_ONLY", "visible")
-    told = space.call("grade --programs class --explain --out grades.csv", [], 1, "broken: 0 of 64",
+    told = space.call(f"{grading()} class --explain --out grades.csv", [], 1, "broken: 0 of 64",
                       "expected a semicolon", "expected one of the files run.sh", "files 524288", "/n1. .")
     assert "uid 0 " not in told, told
     assert "'=empty,0,0,0,0,0,64" in space.text("grades.csv")
@@ -247,7 +247,7 @@ def test_results_for_gradescope(space, long):
         ada.write(HERE / "paper_raft.py", "work/paper_raft.py")
         ada.writestr("work/run.sh", "exec /usr/bin/python3 -S paper_raft.py answer_before_commit")
     stages = "--stage replication" + (" --stage election" if long else "")
-    space.call(f"grade --programs ada.zip {stages} --results results.json", [], 0)
+    space.call(f"{grading()} ada.zip {stages} --results results.json", [], 0)
     replication, *election = json.loads(space.text("results.json"))["tests"]
     assert 0 < replication["score"] < replication["max_score"] == 16, replication
     assert all(e["score"] == 16 for e in election), replication

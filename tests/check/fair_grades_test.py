@@ -11,7 +11,8 @@ import zipfile
 
 import pytest
 
-from check_support import HERE, NOBODY, PYTHON, SYSTEM, grade, has_namespaces, needs_system_python, tarred, write
+from check_support import (HERE, NOBODY, PYTHON, SYSTEM, grade, grading, has_namespaces, needs_system_python,
+                           tarred, write)
 
 REPOSITORY = HERE.parents[1]
 SCRIPTS = REPOSITORY / "engine/tools/cli/autograder/programs"
@@ -169,7 +170,7 @@ def test_results_as_they_come(space, out):
     write(space.folder / "slow", {"ada/run.sh": "exit 3", "ben/run.sh": "", "ben/build.sh": "sleep 60"})
     printed = space.folder / "printed.txt"
     table = printed if out == "csv" else space.folder / out
-    words = [space.cli, "grade", "--programs", "slow", "--stage", "reads", "--out", out]
+    words = [space.cli, *grading().split(), "slow", "--stage", "reads", "--out", out]
     with printed.open("w") as file, subprocess.Popen(words, cwd=space.folder, stdout=file,
                                                      stderr=subprocess.DEVNULL) as process:
         until = time.monotonic() + 30

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from check_support import HERE, KIT, assert_verdict, edited, grade, long_except, tarred, write
+from check_support import HERE, KIT, assert_verdict, edited, grade, grading, long_except, tarred, write
 
 STAND_INS = KIT / "6.5840"
 SOLUTION = (HERE / "lab_raft/raft.go").read_text(encoding="utf-8")
@@ -318,8 +318,9 @@ def submissions(space):
 def test_grade_recognizes_solutions(space, submissions, go_claims):
     go_claims("go1.17.2", "/")
     for path, names in (("class", {"ada", "Ben_42", "cy_883"}), ("class/ada", {"ada"})):
-        told, _, errors = grade(space, f"{path} --stage election", env={"PATH": f"{space.folder}/bin:/usr/bin:/bin"})
-        assert told.keys() == names and all("expected Go 1.18 or newer" in one for one in told.values()), (told, errors)
+        told, _, errors = grade(space, f"{path} --stage election --toolchain bin",
+                                env={"PATH": f"{space.folder}/bin:/usr/bin:/bin"})
+        assert told.keys() == names and all("on the PATH, got go1.17.2" in one for one in told.values()), (told, errors)
 
 
 @pytest.mark.long  # a confined build has no cache, so it compiles the standard library
@@ -329,7 +330,7 @@ def test_solutions_get_their_points(space, submissions, go, monkeypatch):
     told, scores, errors = grade(space, "class --stage election", env={"PATH": os.environ["PATH"]})
     assert scores == {"ada": 16, "Ben_42": 16, "cy_883": 16}, (told, errors)
     lab_of_2025(space, "lab")
-    space.call("grade --programs lab --stage election", [], 0, "16 of 16")
+    space.call(f"{grading()} lab --stage election", [], 0, "16 of 16")
 
 
 GO_LINTERS = {"gofmt": "gofmt -l . _runtime", "vet": "go vet ./...", "vet_virtual": "go vet -tags virtualtime ./..."}

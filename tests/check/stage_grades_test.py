@@ -3,7 +3,7 @@ import json
 
 import pytest
 
-from check_support import FORWARDING, KIT, PAPER, QUIET, edited, long_except
+from check_support import FORWARDING, KIT, PAPER, QUIET, edited, grading, long_except
 
 # The events or fields that a correct program leaves out, a scenario, and words of the verdict.
 OMISSIONS = (
@@ -72,7 +72,7 @@ def test_points(space):
     (space.folder / "nothing/notes.txt").write_text("soon", encoding="utf-8")
     for option, stages in (("", ["election", "replication", "persistence", "reads"]),
                            ("--stage snapshots", ["snapshots"])):
-        space.run(f"grade --programs nothing {option} --results points.json")
+        space.run(f"{grading()} nothing {option} --results points.json")
         tests = json.loads(space.text("points.json"))["tests"]
         assert [(test["name"], test["max_score"]) for test in tests] == [(stage, 16) for stage in stages]
 

@@ -43,9 +43,9 @@ WRITERS = {
     "check --record": [("check run.ndjson --record out/a.ndjson", 1)],
     "grade --out": [("grade ada.json --roster canvas.csv --out out/a.csv", 2),
                     ("grade ada.json --roster brightspace_orgid.csv --out out/a.csv", 2),
-                    ("grade --programs no_program --out out/a.csv", 1)],
+                    ("grade --programs no_program --allow-unconfined --out out/a.csv", 1)],
     "grade --results": [("grade ada.json --results out/a.json --out out/b.json", 2),
-                        ("grade --programs no_program --results out/a.json", 1)],
+                        ("grade --programs no_program --allow-unconfined --results out/a.json", 1)],
     "grade --gradescope": [("grade --gradescope out --set ?set=longest_log", 1),
                            ("grade --programs --gradescope out", 1)],
     "logs --report": [("logs incident --report out/a.md", 2)],
@@ -384,7 +384,7 @@ def test_a_signal_leaves_no_folder_and_no_process(cli, folder):
         archive.writestr("ada/build.sh", script)
     temporary = folder / "tmp"
     temporary.mkdir()
-    grading = ["grade", "--programs", "class.zip"]
+    grading = ["grade", "--programs", "--allow-unconfined", "class.zip"]
     for words, numbers in ((grading, [signal.SIGINT]), (grading, [signal.SIGTERM]), (grading, [signal.SIGHUP]),
                            (["check", "--", "sh", "-c", script], [signal.SIGINT, signal.SIGTERM])):
         with subprocess.Popen([cli, *words], cwd=folder, env=dict(os.environ, TMPDIR=str(temporary)),
