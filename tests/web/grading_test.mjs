@@ -30,7 +30,7 @@ test('a roster and an archive become a table', async ({ open, picture }) => {
   await page.waitForSelector('#grading-told >> text=Week 3 Raft (90344)');
   await picture(lab, 'page-grading');
   assert.match(await saved(page, '#grading-save'), /"Lovelace, Ada",8813,0012002,[^,]*,CS 440-01,3,/);
-  await page.fill('#grading-points', '2.5');
+  await page.type('#grading-points', '2,5');
   await page.press('#grading-points', 'Enter');
   await page.waitForSelector('#grading-told >> text=has the grades: 2.50');
 
@@ -74,6 +74,15 @@ test('a late file lowers no grade unless the teacher asks', async ({ open, pictu
   assert.deepEqual(await grades(), ['5.5', '5']);
   await page.waitForSelector('#grading >> text=Ben: keeps 5, although the submission earns 4');
   await picture(lab, 'page-grading-conflicts');
+  // Leaving the field starts a new grading, which changes the dialog's height while the button is still down.
+  await page.fill('#grading-points', 'six');
+  await page.press('#grading-points', 'Enter');
+  await page.waitForSelector('#grading-told >> text=got "six"');
+  await page.fill('#grading-points', '6');
+  await page.hover('#grading-save');
+  await page.mouse.down();
+  await page.waitForSelector('#grading-table');
+  await Promise.all([page.waitForEvent('download'), page.mouse.up()]);
   await page.check('#grading-zero');
   assert.deepEqual(await grades(), ['5.5', '5', '0']);
   await page.uncheck('#grading-zero');

@@ -90,8 +90,9 @@ class Grading {
     const add = element('button', { className: 'second', autofocus: true, onclick: () => this.#chooser.click() },
       'Add files …');
     const close = element('button', { id: 'grading-close', className: 'second' }, 'Close');
+    // A centred dialog would move with each result, and take a button away from under a pointer that presses it.
     const dialog = element('dialog', { id: 'grading', ariaLabel: 'Grade a class',
-      css: 'width: min(860px, 100vw - 32px)' }, element('h2', {}, 'Grade a class'), this.#given,
+      css: 'width: min(860px, 100vw - 32px); margin-top: 18px' }, element('h2', {}, 'Grade a class'), this.#given,
       element('div', { css: 'display: flex; flex-wrap: wrap; gap: 12px' }, label('Assignment link', this.#set, 320),
         label('Grade column', this.#column, 200), label('Maximum points', this.#points, 140)),
       element('div', { css: 'display: flex; flex-wrap: wrap; column-gap: 24px; margin: 4px 0 -12px' },
