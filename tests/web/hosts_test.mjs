@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { small } from './browser.mjs';
 import { host, nginx, sendsIndexOn } from './hosts.mjs';
 import { suite } from './suite.mjs';
@@ -184,47 +184,6 @@ test('it works without storage', async ({ origin, context, lab }) => {
   await page.click('theme');
   await page.until('it is light', ({ view }) => !view.dark);
   assert.equal(await page.page.locator('#trouble').isVisible(), false);
-});
-
-// older_sw.js is the worker of earlier visitors. On such a host it cached a redirected response, which browsers
-// reject for a page.
-test('an older worker is replaced by the new page', async ({ folder, context, lab }) => {
-  const older = await readFile(fileURLToPath(new URL('fixtures/older_sw.js', import.meta.url)));
-  const old = '0123456789abcdef';
-  let published = false;
-  const server = await host(folder, (path, response) => {
-    if (sendsIndexOn(path, response)) return true;
-    if (published) return false;
-    const text = `<!doctype html><link rel="icon" href="data:,"><p>${old}</p>`;
-    return ends(path, '', response, 200, 'text/html', text) ||
-      ends(path, 'page.mjs', response, 200, 'text/javascript', '') ||
-      ends(path, 'sw.js', response, 200, 'text/javascript', older);
-  });
-  const watched = await context(small, server.url);
-  const first = await watched.context.newPage();
-  await first.goto(server.url);
-  await first.evaluate(async () => {
-    await navigator.serviceWorker.register('sw.js');
-    await navigator.serviceWorker.ready;
-  });
-  await first.reload();
-  assert.ok(await first.evaluate(() => navigator.serviceWorker.controller !== null));
-  published = true;
-  await first.reload();
-  const page = await lab({ page: first }, server.url);
-  await page.ready();
-  const hasGivenWay = () => page.page.evaluate(async (gone) => {
-    const [names, { active }] = await Promise.all([caches.keys(), navigator.serviceWorker.ready]);
-    return !names.includes(`raftarium-${gone}`) && active.state === 'activated';
-  }, old);
-  for (let tries = 0; !await hasGivenWay(); tries += 1) {
-    assert.ok(tries < 200, 'the older worker is still there');
-    await page.page.waitForTimeout(50);
-  }
-  await server.stop();
-  await page.open('?scenario=leader_crash&paused');
-  assert.equal((await page.view()).scenario, 'leader_crash');
-  forget(watched, /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/);
 });
 
 async function says(page, words) {

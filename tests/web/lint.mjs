@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
 
 test('ESLint', async () => {
   const eslint = new ESLint({ cwd: root });
-  const results = await eslint.lintFiles(['web', 'tests/web/*.mjs', 'tests/web/fixtures/*.js']);
+  const results = await eslint.lintFiles(['web', 'tests/web/*.mjs']);
   const report = await (await eslint.loadFormatter()).format(results);
   assert.ok(results.every(({ messages }) => messages.length === 0), report);
 });

@@ -17,7 +17,7 @@ let finished;
 async function buildState() {
   if (finished) return undefined;
   try {
-    // HEAD, because the service worker of an earlier build would answer a GET from its cache if the server is down.
+    // HEAD, because sw.js answers a GET from its cache while the server is down.
     const { headers } = await fetch('index.html', { method: 'HEAD', cache: 'no-store' });
     if (headers.has('Raftarium-Build')) return headers.get('Raftarium-Build');
     const index = await (await fetch('index.html', { cache: 'no-store' })).text();

@@ -45,7 +45,6 @@ async function keep() {
     await caches.delete(cacheName);
     throw error;
   }
-  if (await olderOneIsOfNoUse()) await self.skipWaiting();
 }
 
 async function arrived(file) {
@@ -59,13 +58,6 @@ async function arrived(file) {
   // Many hosts redirect index.html to ./, and browsers reject a redirected response for a page, so make a new
   // response.
   return response.redirected ? new Response(response.body, { headers: response.headers }) : response;
-}
-
-// True if an older worker cached a redirected response. The browser then shows an error instead of the page when the
-// network is slow.
-async function olderOneIsOfNoUse() {
-  const index = await caches.match('index.html');
-  return Boolean(index?.redirected);
 }
 
 // `script`: the address of a page's script. A tab stays with the older worker even if it has loaded this version, and
