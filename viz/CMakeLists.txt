@@ -76,6 +76,7 @@ raftarium_module(
     app/activities/welcome_activity.cpp
     app/document/changed_settings.cpp app/document/document.cpp app/document/opener.cpp app/document/opening.cpp
     app/document/run_loader.cpp app/document/session_manager.cpp app/document/session_store.cpp app/document/sharing.cpp
+    app/document/bookmark.cpp app/document/session_list.cpp
     app/document/view_json.cpp app/document/view_manager.cpp app/document/workbench.cpp
     app/editors/comparer.cpp app/editors/rule_runner.cpp app/editors/scenario_editor.cpp app/editors/settings_editor.cpp
     app/editors/verdict_seeker.cpp

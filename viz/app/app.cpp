@@ -7,6 +7,7 @@
 #include "base/encoding.h"
 #include "json/json_writer.h"
 #include "search/search.h"
+#include "viz/app/document/session_list.h"
 #include "viz/app/document/view_json.h"
 
 namespace raftarium::viz {
@@ -51,8 +52,8 @@ void App::continue_opening(double real_s) {
 
 void App::close() {
   opening().cancel();
+  sessions_.bookmark(true);
   sessions_.leave();
-  sessions_.set_place({});
   bench_.clear();
   bench_.history() = {};
   views_.chart().hide();
@@ -60,6 +61,17 @@ void App::close() {
   ImGui::ClosePopupsOverWindow(nullptr, false);  // all of them
   if (catalog_.is_listed()) catalog_.refresh();  // with the session that was just stored
   wake();
+}
+
+// The submission does not contain a run of the user's own.
+void App::save_work() {
+  if (bench_.has_cluster() && !is_led() && bench_.is_edited()) return steer(cmd::Export{"branches"});
+  desk_.save_work();
+}
+
+void App::show_sessions() {
+  ImGui::ClosePopupsOverWindow(nullptr, false);
+  receive(std::make_unique<SessionList>(host_, sessions_, chrome_.student));
 }
 
 void App::show_again(const std::string& view) {
@@ -192,7 +204,9 @@ void App::draw_laboratory(double real_s) {
   rules_.advance();
   verdicts_.follow();
   checker_.follow();
-  if (!opening().is_busy()) bench_.advance(real_s, has_dialog());
+  // The first screen's cluster starts over now and then, which would reset what the user has typed into a dialog.
+  const bool is_held = has_dialog() && chrome_.card && chrome_.card->shape == Card::Shape::Welcome;
+  if (!opening().is_busy()) bench_.advance(is_held ? 0 : real_s, has_dialog());
   if (!opening().is_busy() && !bench_.is_loading()) work_.set_following_link(false);
   if (bench_.has_cluster()) views_.follow();
   const bool is_of_runs = is_about_runs(bench_.view());
@@ -228,6 +242,7 @@ void App::draw_laboratory(double real_s) {
   if (views_.editor().is_busy() && bench_.view() == View::Logs) wake();
   held_keys_.hold(ui_.awaits_keyboard() || !screen.selection().wanted_popup.empty());
   dispatcher_.run(real_s);
+  sessions_.follow_answer();
   sharing_.tell_changes();
 }
 
@@ -241,6 +256,7 @@ DrawResult App::draw_cover(FullScreenView& view, double real_s) {
 void App::draw_view(double real_s) {
   DrawResult result = draw_cover(*view_, real_s);
   if (result.leaves) view_.reset();
+  if (result.leaves && catalog_.is_listed()) catalog_.refresh();  // sessions may have been deleted
   if (result.leaves || result.moves) wake();
   if (result.scenario) {
     const std::string name = result.scenario->name;

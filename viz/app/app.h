@@ -71,8 +71,9 @@ class App : public CommandSink {
   void paste_table(const std::string& text) { bench_.notices().report(opened(views_.open_table(text))); }
   View view() const { return bench_.view(); }
   // Hosts call it before they end.
-  void keep_session() { sessions_.keep(); }
-  void save_work() { desk_.save_work(); }
+  void keep_session() { sessions_.bookmark(true); }
+  void save_work();
+  void show_sessions();  // to save or delete them
   // Stores the session and returns to the gallery.
   void close();
   // Fills the window with another view until the user leaves it or opens a scenario.
@@ -84,6 +85,7 @@ class App : public CommandSink {
   FileMenu& file_menu() { return chrome_.file_menu; }
   const FullScreenView* cover() const { return view_.get(); }
   const SessionStore::Place& stored_place() const { return sessions_.place(); }
+  void store_even_untouched() { sessions_.keep_even_untouched(); }
   // Opens the task, without any work. Empty if it is too long for a link. The link to a task that `has_file` does not
   // contain it, so that file must be opened first. REQUIRES: is_led().
   std::string link_to_task(bool has_file) const;
@@ -181,7 +183,8 @@ class App : public CommandSink {
   Sharing sharing_{host_, bench_, imported_, sessions_, views_};
   VerdictSeeker verdicts_{host_, chrome_, bench_};
   Dispatcher dispatcher_{{host_, chrome_, appearance_, bench_, sessions_, tasks_, desk_, editor_, settings_,
-                          comparer_, views_, opener_, sharing_, rules_, answers_}};
+                          comparer_, views_, opener_, sharing_, rules_, answers_,
+                          [this] { show_sessions(); }}};
   LaboratoryPanels panels_{bench_, catalog_, views_};
 };
 

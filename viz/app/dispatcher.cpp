@@ -55,6 +55,16 @@ bool may_edit(const Steering& steering, bool is_led) {
       [&](const cmd::CardCommand&) { return !is_led; }, [](const auto&) { return true; });
 }
 
+// Whether it makes a task, a game or a search the user's own. Elsewhere only edits do, because a card's buttons are
+// part of watching.
+bool is_work(const Steering& steering, const Workbench& bench) {
+  const bool has_task = bench.is_led() || bench.chrome().shows_game();
+  return match(
+      steering, [](const cmd::PlayAs&) { return true; }, [](const cmd::BreakThis&) { return true; },
+      [&](const cmd::CardCommand&) { return has_task; }, [&](const cmd::ToMoment&) { return has_task; },
+      [](const auto&) { return false; });
+}
+
 // Whether it leaves the activity, does not touch its run, or waits for that by itself.
 bool works_while_loading(const Steering& steering) {
   const auto* button = std::get_if<cmd::CardButton>(std::get_if<cmd::CardCommand>(&steering));
@@ -90,6 +100,7 @@ void Dispatcher::run(double real_s) {
     if (bench.opening().is_busy()) break;
     if (bench.is_loading() && !works_while_loading(steering)) continue;
     pressed_card = pressed_card || std::holds_alternative<cmd::CardCommand>(steering);
+    if (is_work(steering, bench)) to_.sessions.note_work();
     if (may_edit(steering, bench.is_led())) {
       bench.edit([&] { dispatch(steering); }, setting_of(steering, bench), continues_edit(steering));
     } else {
@@ -202,12 +213,19 @@ void Dispatcher::open(const cmd::Opening& command) {
           notices.report(to_.tasks.open_exercise(open.name, true));
       },
       [&](const cmd::OpenSession& open) {
+        if (open.number == 0) return to_.show_sessions();
         static_cast<void>(
             to_.bench.opening().begin(to_.opener.resume(open.number)));  // it reports by itself
       },
       [&](const cmd::GoHome&) { to_.tasks.go_home(to_.appearance.reduced_motion()); },
       [&](const cmd::ResumeCluster& own) {
-        notices.report(to_.bench.opening().begin(to_.sessions.resume(own)));
+        SessionManager& sessions = to_.sessions;
+        const bool ends_demonstration = to_.bench.selection().guide.is_answer();
+        Opener::Job job =
+            sessions.rewind_to(own)
+                ? sessions.resume(own)
+                : to_.opener.follow(ends_demonstration ? sessions.origin() : sessions.to_continue());
+        notices.report(to_.bench.opening().begin(std::move(job)));
       },
       [&](const cmd::ChooseFiles&) {
         if (to_.host.choose_files) to_.host.choose_files();
@@ -225,6 +243,7 @@ void Dispatcher::open(const cmd::Opening& command) {
 // Only the document's own runs can be changed, so a run beside the chart opens in Watch first.
 void Dispatcher::act(const std::vector<sim::Command>& commands, bool continues) {
   Workbench& bench = to_.bench;
+  if (bench.is_led()) to_.sessions.note_work();
   if (!commands.empty() && bench.activity().takes_command(commands.front())) return;
   if (bench.shows_preview()) {
     if (const base::Status opened = to_.views.carry_out(cmd::OpenRun{}); !opened)

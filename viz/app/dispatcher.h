@@ -1,6 +1,8 @@
 #pragma once
 // Dispatcher: after each picture, passes every command of the panels to the part of the program that carries it out.
 
+#include <functional>
+
 #include "viz/actions/moves.h"
 #include "viz/app/appearance.h"
 #include "viz/app/document/opener.h"
@@ -29,6 +31,7 @@ class Dispatcher {
     Sharing& sharing;
     RuleRunner& rules;
     AnswerRunner& answers;
+    std::function<void()> show_sessions;
   };
   explicit Dispatcher(const Parts& parts) : to_(parts) {}
 

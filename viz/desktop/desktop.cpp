@@ -4,6 +4,7 @@
 #include <chrono>
 #include <filesystem>
 #include <iostream>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -111,7 +112,9 @@ class Desktop {
     host.open_url = [this](const std::string& url) { report(open_in_browser(url)); };
     host.lesson_left = [this] { keep(kTourIsDone, ""); };
     host.keep = [this](const std::string& name, const std::string& text) { keep(name, text); };
-    host.kept = [this](const std::string& name) { return state_.read(name); };
+    host.kept = [this](const std::string& name) {
+      return name.starts_with("visit ") ? of_visit_[name] : state_.read(name);
+    };
     host.search = [this](const std::string& request) { searcher_.search(request); };
     host.check = [this](const std::string& request) { checker_.search(request); };
     host.runner = std::make_shared<ThreadRunner>(news_);
@@ -253,7 +256,10 @@ class Desktop {
 
   // Shows the first of a series of failures, because a full disk would fail every later call too.
   void keep(const std::string& name, const std::string& text) {
-    if (name.starts_with("visit ")) return;  // kept in memory only
+    if (name.starts_with("visit ")) {
+      of_visit_[name] = text;
+      return;
+    }
     const base::Status written = state_.write(name, text);
     if (written) {
       unstored_.erase(name);
@@ -284,6 +290,7 @@ class Desktop {
   decltype(Host::save) save_ = [this](const std::string& name, const std::string& text) {
     return files_.save(name, text);
   };
+  std::map<std::string, std::string> of_visit_;  // texts that last only as long as the window
   std::set<std::string> unstored_;               // names whose last write has failed
   std::uint64_t listed_at_ = ~std::uint64_t{0};  // Window::handled() when the recent files were listed
   bool has_app_ = false;                         // App's constructor may already store something

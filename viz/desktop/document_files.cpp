@@ -178,9 +178,9 @@ base::Status DocumentFiles::reopen_document(const Workspace& workspace) {
   base::Status from_file;
   if (!workspace.file.empty() && (workspace.session.empty() || (differs && !workspace.is_unsaved))) {
     from_file = open({workspace.file});
-    // A chapter has no session, so only its link has the question and the step.
+    // A chapter has no session, and neither has a lesson that was only watched. Only the link has their step.
     if (from_file && !differs && !workspace.link.empty() &&
-        app_.workbench().selection().guide.is_answer()) {
+        (app_.workbench().selection().guide.is_answer() || parts_of_link(workspace.link).has("step"))) {
       from_file = app_.open_link(workspace.link);
       update();
     }
@@ -199,7 +199,10 @@ base::Status DocumentFiles::reopen_document(const Workspace& workspace) {
     record.path = workspace.file;
     record.digest = workspace.digest;
     record.saved = app_.workbench().document();
-    if (workspace.is_unsaved || differs) record.saved.reset();
+    if (workspace.is_unsaved || differs) {
+      record.saved.reset();
+      app_.store_even_untouched();  // the file no longer has this document
+    }
     if (!from_file)
       app_.say("This is " + record.name() + " as you left it. " + from_file.error().message, true);
     update();

@@ -22,8 +22,8 @@ import { keepsSessions, recall, remember, sessionIn } from './memory.mjs';
 
 const hasContent = (fragment) => /^#\w=/.test(fragment);
 const sessionOf = (entry) => entry.session ?? recall(`visit session ${entry.id}`);
-const ofView = ['stage', 'tab', 'side', 'server', 'link', 'message', 'request', 'entry', 'with', 'compare', 'answer',
-  'rule', 'setting', 'q', 'course', 'disks', 'controls'];
+const ofView = ['stage', 'tab', 'side', 'server', 'link', 'message', 'request', 'entry', 'answer', 'rule', 'setting',
+  'q', 'course', 'disks', 'controls'];
 const ofAssignment = ['set', 'title', 'id', 'count', 'turns'];
 
 export class Link {

@@ -1,11 +1,15 @@
 // Texts that the page stores on this device. Storage may be forbidden, for example in a frame of another site; then
-// nothing is kept.
+// nothing outlasts the page.
 
 const prefix = 'raftarium.';
 // Names that begin with "visit " last only as long as the tab.
-const storeOf = (name) => (name.startsWith('visit ') ? sessionStorage : localStorage);
+const isOfVisit = (name) => name.startsWith('visit ');
+const storeOf = (name) => (isOfVisit(name) ? sessionStorage : localStorage);
+/** @type {Map<string, string | undefined>} the texts of this visit that the browser has refused */
+const unstored = new Map();
 
 export function recall(name) {
+  if (unstored.has(name)) return unstored.get(name);
   try {
     return storeOf(name).getItem(prefix + name) ?? undefined;
   } catch {
@@ -13,7 +17,7 @@ export function recall(name) {
   }
 }
 
-// Sessions are stored as "session 1", "session 2" and so on (viz/app/shelf.h). Returns a name that identifies the
+// Sessions are stored as "session 1", "session 2" and so on (viz/app/document/session_store.h). Returns a name that identifies the
 // session in this place, because another one may take the place later. Empty if there is none.
 export function sessionIn(place) {
   const [, title, , first] = recall(`session ${place}`)?.split('\n', 1)[0].split('\t') ?? [];
@@ -47,8 +51,10 @@ export function remember(name, value) {
     } else {
       storeOf(name).setItem(prefix + name, value);
     }
+    unstored.delete(name);
     return '';
   } catch (error) {
+    if (isOfVisit(name)) unstored.set(name, value);
     // The storage is shared by all pages of the host.
     const isFull = /quota/i.test(error.name);
     return isFull ? `The browser's storage for ${location.host || 'this page'} is full`

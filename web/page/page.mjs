@@ -15,7 +15,7 @@ import { Keys } from './keys.mjs';
 import { Link } from './link.mjs';
 import { loadLaboratory, startLaboratory } from './load.mjs';
 import { Logs } from './logs.mjs';
-import { recall, remember, threat } from './memory.mjs';
+import { recall, remember } from './memory.mjs';
 import { Pointers } from './pointers.mjs';
 import { Preferences } from './preferences.mjs';
 import { Program } from './program.mjs';
@@ -24,6 +24,7 @@ import { askForGraphics, Screen } from './screen.mjs';
 import { search } from './search.mjs';
 import { copy, Sharing } from './share.mjs';
 import { Splash, takeTroubleBack, tellTrouble, Trouble } from './splash.mjs';
+import { StorageWarning } from './storage_warning.mjs';
 import { Teller } from './teller.mjs';
 import { Typing } from './typing.mjs';
 
@@ -57,36 +58,19 @@ async function run() {
   let shown; // draws on the canvas: the laboratory, or a program in its place
   /** @type {Screen} */
   let screen;
-  let toldUnkept = false;
-  // Offers a file while the work can still be saved. Each reason is given once in a visit.
-  const warning = document.getElementById('keeping');
-  const warn = (reason) => {
-    if (!reason || recall('visit warned') === reason) return;
-    remember('visit warned', reason);
-    warning.hidden = false;
-    warning.firstElementChild.textContent = `${reason}. Save your work as a file.`;
-  };
-  warning.addEventListener('click', (/** @type {any} */ { target }) => {
-    if (!target.matches('button')) return;
-    warning.hidden = true;
-    if (target.id === 'keeping-save') program.saveWork();
-    canvas.focus();
-    screen.wake();
-    screen.answer();
+  const storage = new StorageWarning({
+    say: (notice) => (program.say(notice, true), screen?.wake()),
+    pressed: (button) => {
+      if (button === 'keeping-save') program.saveWork();
+      if (button === 'keeping-manage') program.showSessions();
+      canvas.focus();
+      screen.wake();
+      screen.answer();
+    },
   });
   const keep = (name, text) => {
-    const obstacle = remember(name, text);
-    link.kept(name, !obstacle);
-    if (obstacle && !toldUnkept) {
-      // After this call, because the program is still busy with it.
-      queueMicrotask(() => {
-        program.say(`${obstacle}, so your work is lost when you reload. Save it as a file.`, true);
-        screen?.wake();
-      });
-    }
-    toldUnkept = obstacle !== '';
-    if (obstacle.endsWith('full') || (name.startsWith('record of ') && /"(revision|moves)":/.test(text)))
-      warn(obstacle || threat());
+    const isStored = storage.store(name, text);
+    if (text) link.kept(name, isStored);
   };
   // manual.mjs adds this link to a page that has the manual beside it.
   const manual = document.querySelector('link[rel=help]')?.getAttribute('href');

@@ -17,6 +17,7 @@ export class Program {
     this.#module = module;
     this.close = module._close_all;
     this.saveWork = module._save_work;
+    this.showSessions = module._show_sessions;
     this.prefer = module._prefer;
     this.wheel = module._wheel;
     this.key = module._key;

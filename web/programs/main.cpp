@@ -146,6 +146,7 @@ EMSCRIPTEN_KEEPALIVE void close_all() { app().close(); }
 
 EMSCRIPTEN_KEEPALIVE void keep_session() { app().keep_session(); }
 EMSCRIPTEN_KEEPALIVE void save_work() { app().save_work(); }
+EMSCRIPTEN_KEEPALIVE void show_sessions() { app().show_sessions(); }
 
 // The search that page_search() has begun reports text_in().
 EMSCRIPTEN_KEEPALIVE void searched(bool done) { app().searched(surface().in, done); }

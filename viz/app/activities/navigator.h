@@ -16,6 +16,7 @@ class Navigator {
   virtual void keep_session() = 0;
   // The user keeps the cluster. With `own_session`, the activity's session is deleted and the cluster gets a new one.
   virtual void leave_activity(bool own_session) = 0;
+  virtual void leave_welcome() = 0;  // for free play with its cluster
   virtual void ask_question() = 0;
   // `stays`: see Opened::stays.
   virtual void begin_exercise(const classroom::Exercise& exercise, bool stays) = 0;

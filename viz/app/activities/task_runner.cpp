@@ -42,27 +42,14 @@ TaskRunner::TaskRunner(const Host& host, Workbench& bench, SessionManager& sessi
 
 void TaskRunner::welcome(bool waits) {
   sessions_.leave();
-  bench_.begin(std::make_unique<WelcomeActivity>(bench_, waits));
+  bench_.begin(std::make_unique<WelcomeActivity>(bench_, waits, sessions_.to_continue()));
 }
 
 void TaskRunner::go_home(bool waits) {
   const std::optional<Card>& card = bench_.chrome().card;
   if (card && card->shape == Card::Shape::Welcome) return;
-  LeftForHome left;
-  if (bench_.has_cluster()) {
-    sessions_.keep();
-    const Activity::Task task = bench_.activity().task();
-    left = {sessions_.way_back(), bench_.is_led() ? task.title : bench_.timeline().scenario().title};
-    if (task.kind == Activity::Task::Kind::Lesson) left.way_back = cmd::OpenLesson{task.name};
-    if (task.kind == Activity::Task::Kind::Exercise) left.way_back = cmd::OpenExercise{task.name, false};
-    if (sessions_.place().number != 0 && (bench_.is_led() || bench_.chrome().shows_game()))
-      left.way_back = cmd::OpenSession{sessions_.place().number};
-    if (bench_.selection().guide.is_answer())
-      left = {cmd::WatchAnswer{}, task.title, bench_.selection().answer};
-  }
-  sessions_.leave();
-  sessions_.set_place({});
-  bench_.begin(std::make_unique<WelcomeActivity>(bench_, waits, std::move(left)));
+  sessions_.bookmark(false);
+  welcome(waits);
   if (host_.opened) host_.opened({"home", ""});
 }
 
@@ -128,7 +115,13 @@ void TaskRunner::begin_lesson(lab::Lesson lesson) {
     bench_.begin(std::make_unique<AssignedScenarioActivity>(bench_, work_, std::move(lesson)));
     return sessions_.announce();
   }
-  if (opens_cluster(lesson.steps.front())) sessions_.leave();
+  if (opens_cluster(lesson.steps.front())) {
+    sessions_.leave();
+  } else {
+    // The lesson changes the user's cluster and may replace it, so it must not write over their session.
+    sessions_.keep();
+    sessions_.set_place({});
+  }
   bench_.begin(std::make_unique<LessonActivity>(bench_, work_, std::move(lesson)));
   sessions_.announce();
 }
@@ -326,11 +319,21 @@ void TaskRunner::ask_question() {
   bench_.begin(std::make_unique<QuestionActivity>(bench_, std::move(*question)));
 }
 
+// The first screen keeps its entry in the browser's history, so the new entry must exist before the session is stored.
+void TaskRunner::leave_welcome() {
+  lesson_left(false);
+  bench_.begin_free_play();
+  sessions_.announce();
+  sessions_.note_work();
+  sessions_.keep();
+}
+
 void TaskRunner::leave_activity(bool own_session) {
   bench_.begin_free_play();
   if (!own_session) return;
   sessions_.store().clear(sessions_.place());  // the gallery does not lead back into the activity
   sessions_.set_place({});
+  sessions_.note_work();
   sessions_.keep();
   sessions_.announce(true);
 }

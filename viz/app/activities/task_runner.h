@@ -26,7 +26,7 @@ class TaskRunner final : private Navigator {
 
   // `waits`: see WelcomeActivity.
   void welcome(bool waits);
-  void go_home(bool waits);  // the same, with a button that returns to what is open
+  void go_home(bool waits);  // the same, and Continue returns to what is open
   // By name, built in or imported. The error lists the known names.
   // A session of an earlier release passes its scenario's `version`, to get the lesson of that time.
   base::Status open_lesson(const std::string& name, int version = lab::kScenarioVersion);
@@ -51,6 +51,7 @@ class TaskRunner final : private Navigator {
   classroom::Exercise as_begun(const classroom::Exercise& exercise);
   void keep_session() override { sessions_.keep(); }
   void leave_activity(bool own_session) override;
+  void leave_welcome() override;
   void ask_question() override;
   void begin_exercise(const classroom::Exercise& exercise, bool stays) override;
   void repeat_exercise(const classroom::Exercise& exercise, std::uint32_t round) override;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <memory>
 #include <string>
 #include <utility>
 
@@ -27,6 +26,14 @@ constexpr std::array kCaptions{"An election: a candidate asks the other servers 
                                "A majority has stored the value, so it is committed.",
                                "The leader crashes. With no heartbeats, the election timers run out."};
 
+// The first item of Invent Raft that the reader has not finished. After the last, the story starts over.
+classroom::CourseItem next_in_story(const Chrome& chrome) {
+  const std::vector<classroom::CourseItem> path = classroom::first_path();
+  const auto next =
+      std::find_if(path.begin(), path.end(), [&](const auto& item) { return !chrome.is_done(item.key()); });
+  return next != path.end() ? *next : path.front();
+}
+
 bool has_role(const sim::World& world, raft::Role role) {
   const std::vector<raft::NodeId> ids = world.members();
   return std::any_of(ids.begin(), ids.end(), [&](raft::NodeId id) {
@@ -44,6 +51,12 @@ std::string title_of_next(const std::optional<classroom::CourseItem>& item) {
 }
 
 }  // namespace
+
+bool is_welcome_dialog(std::string_view popup) {
+  constexpr std::array kDialogs{"course", "ask_raft", "palette", "gallery",    "make_set",
+                                "help",   "hand_in",  "report",  "file_prompt"};
+  return std::find(kDialogs.begin(), kDialogs.end(), popup) != kDialogs.end();
+}
 
 void WelcomeActivity::begin() {
   open_cluster();
@@ -73,16 +86,22 @@ void WelcomeActivity::end() {
 }
 
 void WelcomeActivity::next() {
-  if (left_.way_back) {
-    bench().selection().answer = left_.answer;
-    return bench().steer(*left_.way_back);
-  }
-  wants_course_ = !bench().chrome().followed.empty();
-  if (!wants_course_) leave();
+  if (bookmark_ && bookmark_->link.empty()) return bench().steer(cmd::ResumeCluster{});
+  if (!bookmark_ && bench().chrome().followed.empty()) return leave();
+  wanted_ = bookmark_ ? Wanted::Bookmark : Wanted::Course;
 }
 
-void WelcomeActivity::choose(std::size_t way) {
-  wanted_answer_ = way == 0 ? "invent-attack" : "invent-copies";
+void WelcomeActivity::choose(std::size_t way) { wanted_ = way == 0 ? Wanted::Board : Wanted::Story; }
+
+void WelcomeActivity::open_wanted() {
+  const Wanted wanted = std::exchange(wanted_, Wanted::Nothing);
+  if (wanted == Wanted::Bookmark) bench().steer(cmd::ResumeCluster{});
+  if (wanted == Wanted::Board) bench().steer(cmd::OpenAnswer{"invent-attack"});
+  if (wanted == Wanted::Story) bench().steer(cmd::OpenCourseItem{next_in_story(bench().chrome()), true});
+  if (wanted != Wanted::Course) return;
+  const auto item = classroom::item_to_continue(bench().chrome().followed);
+  if (item) return bench().steer(cmd::OpenCourseItem{*item, classroom::is_on_first_path(*item)});
+  bench().open_popup("course");
 }
 
 // The user gets a healthy cluster, whichever scene was playing.
@@ -93,17 +112,11 @@ void WelcomeActivity::leave() {
     return timeline().world().process(id) == sim::ProcessState::Crashed;
   };
   if (std::any_of(ids.begin(), ids.end(), is_down)) bench().notices().report(timeline().act(restart));
-  hand_over();
-}
-
-void WelcomeActivity::hand_over() {
-  navigator().lesson_left(false);
-  navigator().leave_activity(true);
-  navigator().keep_session();
+  navigator().leave_welcome();
 }
 
 void WelcomeActivity::acted(const sim::Command& command, bool on_new_branch) {
-  hand_over();
+  navigator().leave_welcome();
   bench().activity().acted(command, on_new_branch);
 }
 
@@ -120,10 +133,10 @@ void WelcomeActivity::show_card() {
   card.shape = Card::Shape::Welcome;
   card.title = "Raft keeps servers in agreement.";
   card.line = kCaptions.at(static_cast<std::size_t>(scene_));
-  card.button = left_.way_back || !finished.empty() ? text::kContinue : text::kPlayFreely;
+  card.button = bookmark_ || !finished.empty() ? text::kContinue : text::kPlayFreely;
   names_item_ = !finished.empty() && classroom::has_chapters();
   if (names_item_) card.verdict = title_of_next(classroom::item_to_continue(finished));
-  if (left_.way_back) card.verdict = left_.title;
+  if (bookmark_) card.verdict = bookmark_->title;
   card.leave = text::kPlayFreely;
   bench().show(std::move(card));
 }
@@ -175,21 +188,15 @@ void WelcomeActivity::play(std::int64_t to_us) {
 // A visitor who opens a menu wants to play, and needs the panels for that.
 void WelcomeActivity::follow() {
   Selection& selection = bench().selection();
-  const std::vector<std::string>& finished = bench().chrome().followed;
-  if (wanted_answer_ != nullptr && classroom::has_chapters())
-    return bench().steer(cmd::OpenAnswer{std::exchange(wanted_answer_, nullptr)});
-  if (wants_course_ || wanted_answer_ != nullptr || (!finished.empty() && !names_item_)) {
-    if (!classroom::has_chapters()) bench().wake();
-    if (classroom::has_chapters()) show_card();
+  if (wanted_ != Wanted::Nothing || (!bench().chrome().followed.empty() && !names_item_)) {
+    if (classroom::has_chapters()) {
+      show_card();
+      open_wanted();
+    } else {
+      bench().wake();
+    }
   }
-  if (wants_course_ && classroom::has_chapters()) {
-    wants_course_ = false;
-    const auto item = classroom::item_to_continue(finished);
-    if (item) return bench().steer(cmd::OpenCourseItem{*item, classroom::is_on_first_path(*item)});
-    selection.wanted_popup = "course";
-  }
-  if (!selection.open_popup.empty()) selection.wanted_popup = std::exchange(selection.open_popup, {});
-  if (!selection.wanted_popup.empty()) leave();
+  if (!selection.wanted_popup.empty() && !is_welcome_dialog(selection.wanted_popup)) leave();
 }
 
 }  // namespace raftarium::viz

@@ -6,28 +6,24 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
-#include <string>
+#include <string_view>
 #include <utility>
 
-#include "viz/actions/answer_card.h"
 #include "viz/app/activities/activity.h"
+#include "viz/app/document/bookmark.h"
 
 namespace raftarium::viz {
 
-// What was open when the user pressed the logo.
-struct LeftForHome {
-  std::optional<Steering> way_back{};
-  std::string title{};
-  std::shared_ptr<const AnswerCard> answer{};  // which that command needs; may be null
-};
+// Whether this pop-up opens over the first screen, so that closing it changes nothing.
+bool is_welcome_dialog(std::string_view popup);
 
 class WelcomeActivity : public Activity {
  public:
-  // `waits`: time does not run until the visitor presses Play.
-  WelcomeActivity(Workbench& bench, bool waits, LeftForHome left = {})
-      : Activity(bench), waits_(waits), left_(std::move(left)) {}
+  // `waits`: time does not run until the visitor presses Play. `bookmark`: where Continue leads. Without one, it leads
+  // to the next item of the course.
+  WelcomeActivity(Workbench& bench, bool waits, std::optional<Bookmark> bookmark)
+      : Activity(bench), waits_(waits), bookmark_(std::move(bookmark)) {}
 
   void begin() override;
   void end() override;
@@ -52,17 +48,16 @@ class WelcomeActivity : public Activity {
   enum class Scene : std::uint8_t { Election, Leader, Restart, Write, Committed, Crash };
 
   void open_cluster();
-  void hand_over();
+  void open_wanted();
   void enter(Scene scene);
   void show_card();
   bool is_scene_over() const;
   void next_scene();
 
   bool waits_;
-  LeftForHome left_;
-  // These open as soon as the page has the chapters.
-  bool wants_course_ = false;
-  const char* wanted_answer_ = nullptr;
+  std::optional<Bookmark> bookmark_;
+  // It opens as soon as the page has the chapters.
+  enum class Wanted : std::uint8_t { Nothing, Bookmark, Course, Board, Story } wanted_ = Wanted::Nothing;
   bool names_item_ = false;  // the button says where a returning reader goes on
   Scene scene_ = Scene::Election;
   std::int64_t since_us_ = 0;  // when the scene began

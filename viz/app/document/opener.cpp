@@ -103,8 +103,7 @@ Opener::Job Opener::visit(HistoryEntry entry) {
   note(import_tasks(entry.link));
   const bool has_work =
       content.link.contains('#') || content.has(Kind::Table) || content.has(Kind::Experiment);
-  if (entry.lost_session && !has_work)
-    note(base::Error{"This session is no longer stored: a device keeps the last twelve"});
+  if (entry.lost_session && !has_work) note(base::Error{"This session is no longer stored on this device"});
   const bool is_bare = content.kind == Kind::Unknown && !entry.has_file && !links_dialog(parts);
   visited_ = HistoryEntry::Outcome::Opened;
   base::Status resumed = base::Error{};
@@ -124,6 +123,7 @@ Opener::Job Opener::visit(HistoryEntry entry) {
     if (const auto time_us = parts.time_us(); !time_us) note(time_us.error());
   }
   if (!mistakes.empty()) bench_.say(mistakes, true);
+  sessions_.set_revisited(!entry.greets);
   co_return base::Status();
 }
 
@@ -454,6 +454,23 @@ Opener::Job Opener::resume(std::size_t number) {
     co_return opened;
   }
   co_return base::Error{};
+}
+
+Opener::Job Opener::follow(std::optional<Bookmark> bookmark) {
+  if (!bookmark) co_return open_built_in(kNewClusterName);
+  if (bookmark->place.number != 0) co_return co_await open_stored(bookmark->place, false);
+  if (!bookmark->link.empty()) {
+    work_.set_following_link(true);
+    co_return open_at_once(classroom::recognise("shared", bookmark->link));
+  }
+  auto session = lab::read_session("session", bookmark->copy);
+  if (!session) co_return session.error();
+  Job continued = continue_session(std::move(*session), {});
+  base::Status opened = co_await continued;
+  if (!opened || !bookmark->has_work) co_return opened;
+  sessions_.note_work();
+  sessions_.keep();
+  co_return opened;
 }
 
 // A reload loses the undo history, by which "My cluster" returns from a counterexample to its origin.

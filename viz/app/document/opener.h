@@ -72,6 +72,8 @@ class Opener {
   // Continues the stored session with this number, or the newest one if it is 0. The error is empty if there is
   // none.
   Job resume(std::size_t number);
+  // Opens a new cluster if there is no bookmark.
+  Job follow(std::optional<Bookmark> bookmark);
   // Opens a session of this device. With an empty place, it is stored as a new one.
   Job continue_session(lab::KeptSession session, SessionStore::Place place, bool is_linked = false);
   // Applies the part of a link's query that describes the view (link_view.h), the settings and the comparison. The user

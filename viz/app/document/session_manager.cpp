@@ -1,5 +1,7 @@
 #include "viz/app/document/session_manager.h"
 
+#include "base/encoding.h"
+#include "base/text.h"
 #include "lab/scenario/release.h"
 #include "viz/actions/link_view.h"
 #include "viz/app/activities/activity.h"
@@ -7,6 +9,10 @@
 
 namespace raftarium::viz {
 namespace {
+
+// See Host::keep for names that begin with "visit ".
+constexpr const char* kTabPrefix = "visit ";
+constexpr const char* kOriginKey = "visit origin";
 
 // "3 branches, left at 4.2 s"
 std::string how_far(const lab::KeptSession& session) {
@@ -26,11 +32,11 @@ bool is_worth_storing(Workbench& bench) {
 }  // namespace
 
 void SessionManager::open(const std::string& name, lab::Scenario scenario, bool built_in) {
-  const bool has_work = bench_.has_cluster() && is_worth_storing(bench_);
-  const std::string title = has_work ? bench_.timeline().root_scenario().title : "";
+  const bool is_own = bench_.has_cluster() && (has_work() || is_stored()) && is_worth_storing(bench_);
+  const std::string title = is_own ? bench_.timeline().root_scenario().title : "";
   const bool can_return = leave();
   bench_.load(name, std::move(scenario), built_in);
-  if (can_return && has_work) bench_.say("Undo returns to your session in “" + title + "”.", false);
+  if (can_return && is_own) bench_.say("Undo returns to your session in “" + title + "”.", false);
   if (!warning_.empty()) bench_.say(std::exchange(warning_, {}), true);
   announce();
 }
@@ -72,7 +78,10 @@ lab::KeptSession SessionManager::session() const {
   return session;
 }
 
-void SessionManager::keep() { put(bench_.activity().is_over(false)); }
+void SessionManager::keep() {
+  put(bench_.activity().is_over(false));
+  bookmark_work();
+}
 
 // `is_over`: the gallery no longer offers the session. Only the way back leads there.
 void SessionManager::put(bool is_over, bool even_untouched) {
@@ -84,8 +93,8 @@ void SessionManager::put(bool is_over, bool even_untouched) {
   if (!activity.shares_cluster() && now.exercise.empty()) return;
   // The first visit's cluster has no link, so only its session can bring it back after a reload.
   const bool has_link = now.name != kNewClusterName || now.built_in || bench_.is_led();
-  if (has_link && place_.number == 0 && !is_worth_storing(bench_) && now.lesson.at == 0 && !now.activity &&
-      !even_untouched) {
+  const bool is_in_link = has_link && !is_worth_storing(bench_) && now.lesson.at == 0 && !now.activity;
+  if (place_.number == 0 && !even_untouched && (is_in_link || !has_work())) {
     if (host_.unkept && !bench_.is_led())
       host_.unkept(moment_in_link(now.scenario.cluster.version,
                                   bench_.source().seek_target_us().value_or(bench_.timeline().now_us()),
@@ -93,38 +102,117 @@ void SessionManager::put(bool is_over, bool even_untouched) {
     return;
   }
   const std::string title = now.lesson.name.empty() ? now.scenario.title : activity.task().title;
-  const bool fitted_before =
-      std::exchange(fits_, store_.put(place_, title, is_over ? "" : how_far(now), now,
-                                      bench_.is_led() ? bench_.chrome().student : ""));
-  if (fitted_before && !fits_)
+  const SessionStore::Outcome before =
+      std::exchange(outcome_, store_.put(place_, title, is_over ? "" : how_far(now), now,
+                                         bench_.is_led() ? bench_.chrome().student : ""));
+  if (outcome_ != before && outcome_ == SessionStore::Outcome::TooLarge)
     bench_.say("This session has become too large to store on this device. Save it as a file.", true);
 }
 
 bool SessionManager::leave() {
   const bool was_led = bench_.is_led();
   const bool shares_cluster = bench_.activity().shares_cluster();
+  const bool had_work = has_work();
   const bool is_disposable = was_led || bench_.activity().is_disposable();
   put(bench_.activity().is_over(true));
-  fits_ = true;
+  outcome_ = SessionStore::Outcome::Stored;
+  has_worked_ = is_revisited_ = false;
   bench_.begin_free_play();
-  if (was_led || bench_.is_finished_lesson()) place_ = {};  // the cluster on its own is another session
+  SessionStore::Place place = std::exchange(place_, {});
+  if (was_led) place = {};  // the cluster on its own is another session
   if (!shares_cluster) bench_.take();
   if (!bench_.has_cluster() || bench_.is_finished_lesson() || (is_disposable && !is_worth_storing(bench_)))
     return false;
-  bench_.history().record({.document = bench_.document(), .place = std::exchange(place_, {})}, false);
+  bench_.history().record({.document = bench_.document(), .place = place, .has_work = had_work}, false);
   left_.emplace(bench_.serial(), bench_.take().value().timeline);
   return true;
 }
 
-cmd::ResumeCluster SessionManager::way_back() const {
+std::optional<Bookmark> SessionManager::bookmark_of_open() const {
+  const Activity::Task task = bench_.activity().task();
+  if (!bench_.has_cluster() || (!bench_.is_led() && !bench_.activity().shares_cluster()))
+    return std::nullopt;
+  Bookmark bookmark{bench_.is_led() ? task.title : bench_.timeline().scenario().title};
+  if (is_stored()) {
+    bookmark.place = place_;
+  } else if (bench_.is_led()) {
+    const auto brings = imported_.link_to({task.name});
+    bookmark.link = base::text('?', task.word(), '=', base::query_encoded(task.name),
+                               bench_.activity().position_in_link(), brings ? *brings : "");
+  } else {
+    bookmark.copy = to_json(session());
+    bookmark.has_work = outcome_ != SessionStore::Outcome::Stored;
+  }
+  return bookmark;
+}
+
+std::string SessionManager::continue_key() const { return "continue of " + bench_.chrome().student; }
+
+std::optional<Bookmark> SessionManager::load_bookmark(const std::string& key) const {
+  std::optional<Bookmark> bookmark = parse_bookmark(host_.kept ? host_.kept(key) : "");
+  if (!bookmark || bookmark->place.number == 0) return bookmark;
+  const std::optional<SessionStore::Entry> entry = store_.find(bookmark->place);
+  if (!entry || !entry->is_for(bench_.chrome().student)) return std::nullopt;
+  return Bookmark{entry->title, entry->place};
+}
+
+void SessionManager::store_bookmark(const std::string& key, const std::optional<Bookmark>& bookmark) const {
+  const std::string text = bookmark ? to_text(*bookmark) : "";
+  if (host_.keep && host_.kept && host_.kept(key) != text) host_.keep(key, text);
+}
+
+// Once a task is done, Continue leads on to the next item of the course.
+void SessionManager::bookmark_work() {
+  const AnswerCard* answer =
+      bench_.selection().guide.is_answer() ? bench_.selection().answer.get() : nullptr;
+  const bool is_task = bench_.is_led() && (answer == nullptr || !answer->demonstration);
+  if (!host_.keep || (is_task ? !has_work() : !bench_.is_edited() || !is_stored())) return;
+  const bool is_done = answer != nullptr ? answer->is_solved : bench_.activity().is_over(false);
+  const std::optional<Bookmark> here = is_done ? std::nullopt : bookmark_of_open();
+  store_bookmark(continue_key(), here);
+  store_bookmark(kTabPrefix + continue_key(), here);
+}
+
+void SessionManager::follow_answer() {
+  if (!has_worked_ || !bench_.selection().guide.is_answer() ||
+      bookmarked_answer_ == bench_.selection().answer)
+    return;
+  bookmarked_answer_ = bench_.selection().answer;
+  bookmark_work();
+}
+
+void SessionManager::bookmark(bool unless_revisited) {
+  keep();
+  if (!host_.keep || (unless_revisited && is_revisited_ && !has_work())) return;
+  if (const std::optional<Bookmark> here = bookmark_of_open())
+    store_bookmark(kTabPrefix + continue_key(), here);
+}
+
+std::optional<Bookmark> SessionManager::to_continue() const {
+  for (const std::string& key : {kTabPrefix + continue_key(), continue_key()}) {
+    if (std::optional<Bookmark> bookmark = load_bookmark(key)) return bookmark;
+  }
+  if (!bench_.chrome().followed.empty()) return std::nullopt;
+  for (const SessionStore::Entry& entry : store_.entries()) {
+    if (!entry.is_over() && entry.is_for(bench_.chrome().student))
+      return Bookmark{entry.title, entry.place};
+  }
+  return std::nullopt;
+}
+
+cmd::ResumeCluster SessionManager::way_back() {
+  keep();
+  store_bookmark(kOriginKey, bookmark_of_open());
   return {bench_.serial(), bench_.playback().playing(), bench_.selection().stage.rows};
 }
 
+std::optional<Bookmark> SessionManager::origin() const { return load_bookmark(kOriginKey); }
+
+bool SessionManager::rewind_to(const cmd::ResumeCluster& own) {
+  return bench_.has_cluster() && bench_.history().forget_since(own.serial);
+}
+
 lab::Resumable<base::Status> SessionManager::resume(cmd::ResumeCluster own) {
-  if (!bench_.has_cluster() || !bench_.history().forget_since(own.serial)) {
-    open(kNewClusterName, new_cluster(), true);
-    co_return base::Status();
-  }
   lab::Resumable<base::Status> returning = travel(Direction::Back);
   const base::Status returned = co_await returning;
   bench_.history().forget_future();
@@ -149,14 +237,17 @@ lab::Resumable<base::Status> SessionManager::travel(Direction direction) {
   // Settings show in every view. Any other edit is taken back in the view in which it was made.
   const UndoHistory::Step& ahead = bench_.history().steps(direction).back();
   const bool stays = !ahead.setting.empty() && (present.view != View::Compare || ahead.document.other);
-  UndoHistory::Step next = bench_.history().travel(direction, present, place_, stays);
+  UndoHistory::Step next = bench_.history().travel(direction, present, place_, has_work(), stays);
   if (stays) next.document.view = present.view;
   if (leaves) {
     bench_.begin_free_play();
     place_ = next.place;
+    outcome_ = SessionStore::Outcome::Stored;
+    has_worked_ = false;
     left_.emplace(bench_.serial(), bench_.timeline().copy());
   }
   bench_.revert(next.document, std::move(runs));
+  if (leaves && !next.has_work && place_.number == 0) bench_.set_unedited();
   bench_.notices().dismiss();
   bench_.activity().reverted();
   if (leaves && bench_.selection().shows_decisions()) bench_.screen().mark_violations_seen();

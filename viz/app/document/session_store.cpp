@@ -13,11 +13,15 @@
 namespace raftarium::viz {
 namespace {
 
+// The host cannot list its names, so this one has the highest place that was ever used.
+constexpr const char* kLastPlaceKey = "last session";
+
 std::string name_of_place(std::size_t number) { return "session " + std::to_string(number); }
 
 // A place contains a line and then the session. The line has the stamp, the title, how far the user got, the first
-// stamp, the number of acts and the student, separated by tabs. Earlier versions wrote only the first three.
-std::optional<SessionStore::Entry> entry_in(std::size_t number, std::string_view text) {
+// stamp, a field that is no longer used, and the student, separated by tabs. Earlier versions wrote only the first
+// three. A damaged session has an entry too, and take() explains what is wrong with it.
+SessionStore::Entry entry_in(std::size_t number, std::string_view text) {
   std::string_view head = text.substr(0, text.find('\n'));
   std::array<std::string_view, 6> fields;
   std::size_t count = 0;
@@ -27,12 +31,12 @@ std::optional<SessionStore::Entry> entry_in(std::size_t number, std::string_view
     head.remove_prefix(end == head.npos ? head.size() : end + 1);
   }
   const auto stamp = number_in(fields[0]);
-  if (!stamp || count < 3) return std::nullopt;
-  return SessionStore::Entry{{number, *stamp, number_in(fields[3]).value_or(0)},
-                             std::string(fields[1]),
-                             std::string(fields[2]),
-                             number_in(fields[4]).value_or(0),
-                             std::string(fields[5])};
+  if (!stamp || count < 3) return {{number}, "A session", "It cannot be read.", "", text.size()};
+  return {{number, *stamp, number_in(fields[3]).value_or(0)},
+          std::string(fields[1]),
+          std::string(fields[2]),
+          std::string(fields[5]),
+          text.size()};
 }
 
 std::string in_one_line(std::string text) {
@@ -46,54 +50,49 @@ std::uint64_t now_ms() {
   return static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(since).count());
 }
 
-// Returns the session to replace. REQUIRES: the newest are first, and all places are taken.
-const SessionStore::Entry& least_missed(const std::vector<SessionStore::Entry>& all) {
-  const auto over = std::find_if(all.rbegin(), all.rend(), [](const auto& one) { return one.is_over(); });
-  if (over != all.rend()) return *over;
-  return *std::min_element(all.rbegin(), all.rbegin() + SessionStore::kPlaces / 2,
-                           [](const auto& a, const auto& b) { return a.acts < b.acts; });
-}
-
-std::uint64_t acts_in(const lab::KeptBranches& branches) {
-  std::uint64_t acts = 0;
-  for (const auto& branch : branches.all) acts += branch.acts.size();
-  return acts;
-}
-
 }  // namespace
+
+std::size_t SessionStore::last_place() const {
+  constexpr std::uint64_t kMaxPlaces = 1'000'000;  // a damaged number must not make the search endless
+  if (!kept_) return 0;
+  const std::uint64_t noted = number_in(kept_(kLastPlaceKey)).value_or(0);
+  std::size_t last = std::max(kPlaces, static_cast<std::size_t>(noted > kMaxPlaces ? 0 : noted));
+  while (!kept_(name_of_place(last + 1)).empty()) ++last;
+  return last;
+}
 
 std::vector<SessionStore::Entry> SessionStore::entries() const {
   std::vector<Entry> all;
-  for (std::size_t number = 1; kept_ && number <= kPlaces; ++number) {
-    const std::string text = kept_(name_of_place(number));
-    if (text.empty()) continue;
-    // A damaged session is offered too. take() explains what is wrong with it.
-    all.push_back(entry_in(number, text).value_or(Entry{{number}, "A session", "It cannot be read."}));
+  for (std::size_t number = 1, last = last_place(); number <= last; ++number) {
+    if (std::optional<Entry> entry = entry_numbered(number)) all.push_back(std::move(*entry));
   }
   base::sort_stably(all, [](const Entry& a, const Entry& b) { return a.place.stamp > b.place.stamp; });
   return all;
 }
 
-bool SessionStore::put(Place& place, const std::string& title, const std::string& line,
-                       const lab::KeptSession& session, std::string student) {
-  if (!keep_ || !kept_) return false;
+SessionStore::Outcome SessionStore::put(Place& place, const std::string& title, const std::string& line,
+                                        const lab::KeptSession& session, std::string student) {
+  if (!keep_ || !kept_) return Outcome::Refused;
   const std::string json = to_json(session);
-  if (json.size() > kMostBytes) return false;
+  if (json.size() > kMostBytes) return Outcome::TooLarge;
+  Place next = place;
   if (const std::optional<Entry> before = entry_at(place)) {
     if (!before->student.empty()) student = before->student;
   } else {
-    const std::vector<Entry> all = entries();
-    place = {all.size() < kPlaces ? 1 : least_missed(all).place.number};
-    const auto taken = [&](const Entry& entry) { return entry.place.number == place.number; };
-    while (all.size() < kPlaces && std::any_of(all.begin(), all.end(), taken)) ++place.number;
-    if (!all.empty()) newest_ = std::max(newest_, all.front().place.stamp);
+    next = {1};
+    while (entry_numbered(next.number)) ++next.number;
+    if (const std::vector<Entry> all = entries(); !all.empty())
+      newest_ = std::max(newest_, all.front().place.stamp);
+    if (next.number > last_place()) keep_(kLastPlaceKey, std::to_string(next.number));
   }
-  place.stamp = newest_ = std::max(now_ms(), newest_ + 1);
-  if (place.first == 0) place.first = place.stamp;
-  keep_(name_of_place(place.number),
-        base::text(place.stamp, "\t", in_one_line(title), "\t", in_one_line(line), "\t", place.first, "\t",
-                   acts_in(session.branches), "\t", in_one_line(student), "\n", json));
-  return true;
+  next.stamp = newest_ = std::max(now_ms(), newest_ + 1);
+  if (next.first == 0) next.first = next.stamp;
+  keep_(name_of_place(next.number),
+        base::text(next.stamp, "\t", in_one_line(title), "\t", in_one_line(line), "\t", next.first, "\t\t",
+                   in_one_line(student), "\n", json));
+  if (!entry_at(next)) return Outcome::Refused;
+  place = next;
+  return Outcome::Stored;
 }
 
 base::Result<lab::KeptSession> SessionStore::take(const Place& place) {
@@ -103,18 +102,34 @@ base::Result<lab::KeptSession> SessionStore::take(const Place& place) {
   const std::size_t head = text.find('\n');
   auto session = lab::read_session(name, head == text.npos ? "" : std::string_view(text).substr(head + 1));
   if (session.ok()) return session;
-  if (keep_) keep_(name + " aside", text);
-  if (kept_(name + " aside") != text)
+  std::string aside = name + " aside";
+  for (int count = 2; !kept_(aside).empty(); ++count) aside = base::text(name, " aside ", count);
+  if (keep_) keep_(aside, text);
+  if (kept_(aside) != text)
     return base::Error{"That saved session cannot be opened: " + session.error().message};
   if (keep_) keep_(name, "");
-  return base::Error{"That saved session cannot be opened. It has been renamed to \"" + name +
-                     " aside\": " + session.error().message};
+  return base::Error{"That saved session cannot be opened. It has been renamed to \"" + aside +
+                     "\": " + session.error().message};
+}
+
+std::optional<SessionStore::Entry> SessionStore::entry_numbered(std::size_t number) const {
+  const std::string text = number != 0 && kept_ ? kept_(name_of_place(number)) : "";
+  return text.empty() ? std::nullopt : std::optional(entry_in(number, text));
+}
+
+std::optional<SessionStore::Entry> SessionStore::find(const Place& place) const {
+  const std::optional<Entry> entry = entry_numbered(place.number);
+  return entry && entry->place.first == place.first ? entry : std::nullopt;
 }
 
 std::optional<SessionStore::Entry> SessionStore::entry_at(const Place& place) const {
-  if (place.number == 0 || !kept_) return std::nullopt;
-  auto entry = entry_in(place.number, kept_(name_of_place(place.number)));
+  const std::optional<Entry> entry = entry_numbered(place.number);
   return entry && entry->place.stamp == place.stamp ? entry : std::nullopt;
+}
+
+std::string SessionStore::json_at(const Place& place) const {
+  const std::string text = entry_at(place) ? kept_(name_of_place(place.number)) : "";
+  return text.substr(text.find('\n') + 1);  // all of it, if it has a single line
 }
 
 void SessionStore::clear(const Place& place) {

@@ -1,6 +1,5 @@
 #pragma once
-// SessionStore: the user's sessions, stored on their device. It has a fixed number of places. If all are taken, a new
-// session replaces a finished one, or one of the oldest: the one with the fewest acts.
+// SessionStore: the user's sessions, stored on their device in numbered places. It deletes none to make room.
 //
 // Two windows may use it at once. Each overwrites only its own session. If another window has replaced that, the
 // session gets a new place.
@@ -19,7 +18,7 @@ namespace raftarium::viz {
 
 class SessionStore {
  public:
-  static constexpr std::size_t kPlaces = 12;
+  static constexpr std::size_t kPlaces = 12;  // always searched, because earlier releases used these
   static constexpr std::size_t kMostBytes = json::kMaxJsonBytes;  // of one session, as of a file
 
   // Host::keep and Host::kept. Either may be empty.
@@ -37,23 +36,30 @@ class SessionStore {
     Place place;
     std::string title;
     std::string line;  // how far the user got; empty: it is finished, and the gallery does not offer it
-    std::uint64_t acts = 0;
     std::string student{};  // whose task it is; empty: anyone may open it
+    std::size_t bytes = 0;
     bool is_for(const std::string& id) const { return student.empty() || student == id; }
     bool is_over() const { return line.empty(); }
   };
 
   // Newest first.
   std::vector<Entry> entries() const;
-  // Stores the session and updates its place. Returns false if it is too large or the host stores nothing. A
-  // session stays with its first student.
-  bool put(Place& place, const std::string& title, const std::string& line, const lab::KeptSession& session,
-           std::string student = {});
+  // Returns nullopt unless the place still has the session with this first stamp.
+  std::optional<Entry> find(const Place& place) const;
+  enum class Outcome : std::uint8_t { Stored, TooLarge, Refused };  // a host that refuses says why
+  // Stores the session and updates its place. After a failure, the place has what it had. A session stays with its
+  // first student.
+  Outcome put(Place& place, const std::string& title, const std::string& line,
+              const lab::KeptSession& session, std::string student = {});
   // If the session cannot be read, because it is damaged or from a newer version, it is renamed. The error says so.
   base::Result<lab::KeptSession> take(const Place& place);
+  // Both ignore a session that has changed since it had this place. Its JSON is then empty.
+  std::string json_at(const Place& place) const;
   void clear(const Place& place);
 
  private:
+  std::size_t last_place() const;
+  std::optional<Entry> entry_numbered(std::size_t number) const;
   // Returns nullopt unless the place still contains what was stored with this stamp.
   std::optional<Entry> entry_at(const Place& place) const;
 

@@ -22,6 +22,7 @@ class UndoHistory {
     std::string setting{};        // that the edit changed; empty for other edits
     bool is_in_task = false;      // the edit was made in a lesson or an exercise
     SessionStore::Place place{};  // where the document was stored, if another one was opened next
+    bool has_work = true;         // false if the user had only watched it by then
   };
 
   // Adds the state before an edit. With `continues`, the edit joins the last one, unless something came between.
@@ -38,12 +39,13 @@ class UndoHistory {
   }
   // Exchanges the present document for the next one in this direction. REQUIRES: there is one. The way back
   // counts as a change of a setting only if this way does.
-  Step travel(Direction direction, Document present, const SessionStore::Place& place, bool as_setting) {
+  Step travel(Direction direction, Document present, const SessionStore::Place& place, bool has_work,
+              bool as_setting) {
     std::vector<Step>& from = direction == Direction::Back ? past_ : future_;
     Step next = std::move(from.back());
     from.pop_back();
     (direction == Direction::Back ? future_ : past_)
-        .push_back({std::move(present), as_setting ? next.setting : "", next.is_in_task, place});
+        .push_back({std::move(present), as_setting ? next.setting : "", next.is_in_task, place, has_work});
     is_open_ = false;
     return next;
   }

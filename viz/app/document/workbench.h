@@ -90,6 +90,7 @@ class Workbench {
   bool can_travel(Direction direction) const;
   std::uint64_t serial() const { return serial_; }  // of Document
   bool is_edited() const { return is_edited_; }     // since it was opened
+  void set_unedited() { is_edited_ = false; }
   // Grows whenever the document or its view changes.
   std::uint64_t revision() const { return revision_; }
   void note_change() { ++revision_; }
@@ -110,6 +111,7 @@ class Workbench {
   // The same, but null outside of Compare.
   SideBySide* side_by_side() { return view() == View::Compare ? runs() : nullptr; }
   bool has_variant() const { return runs_ && !is_copy_; }  // B is a branch of its own
+  bool shows_both_runs() const { return has_variant() && view() == View::Compare; }
   void set_runs(SideBySide runs);
   void begin_comparison(SideBySide runs);
   void end_comparison();
