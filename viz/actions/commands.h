@@ -120,9 +120,9 @@ struct OpenAnswer { std::string id; bool at_puzzle = false; };
 struct OpenCourseItem { classroom::CourseItem item; bool on_first_path; };
 struct OpenLesson { std::string name; };
 struct OpenExercise { std::string name; bool asks_for_id = true; };
-struct OpenSession { std::size_t number; };  // in the store (session_store.h)
+struct OpenSession { std::size_t number; };  // in the store (session_store.h); 0: the list of all
 struct GoHome {};  // to the first screen
-// Returns to the user's own cluster, which the undo history has.
+// Returns to the user's own work: through the undo history if that has the `serial`, and otherwise by a bookmark.
 struct ResumeCluster { std::uint64_t serial = 0; bool plays = false; bool has_rows = false; };
 struct ChooseFiles {};
 struct ShareAssignment {};

@@ -248,8 +248,12 @@ PaletteLine line_that_opens(const ScenarioInfo& info) {
   const char* prefix = is_session                                    ? "kept."
                        : info.kind == ScenarioInfo::Kind::Experiment ? "experiment."
                                                                      : "open.";
-  return {prefix + info.name, (is_session ? "Continue " : "Open ") + info.title, "",
-          Steering(opening(info))};
+  return {prefix + info.name,
+          (!is_session        ? "Open "
+           : info.name == "0" ? ""
+                              : "Continue ") +
+              info.title,
+          "", Steering(opening(info))};
 }
 
 void perform(const PaletteLine& line, const Frame& frame, Selection& selection, CommandSink& commands) {

@@ -1,9 +1,12 @@
 #include "viz/app/laboratory_panels.h"
 
+#include <tuple>
+
 #include "viz/actions/answer_card.h"
 #include "viz/actions/controls.h"
 #include "viz/actions/suggestions.h"
 #include "viz/app/activities/replay.h"
+#include "viz/app/activities/welcome_activity.h"
 #include "viz/panels/compare/side_by_side.h"
 
 namespace raftarium::viz {
@@ -283,8 +286,21 @@ void LaboratoryPanels::welcome(Ui& ui) {
   ClusterScreen& screen = bench_.screen();
   const Vec2 window = vec(ImGui::GetIO().DisplaySize);
   ui.set_live(bench_.playback().playing());
-  draw_welcome(screen.frame(), bench_.chrome(), bench_.selection(), screen.commands(), ui,
-               {0, 0, window.x, window.y});
+  Selection& selection = bench_.selection();
+  const Layout layout;
+  const PanelRoom room{screen.frame(), bench_.chrome(), selection, screen.commands(), ui, layout};
+  draw_welcome(room.frame, room.chrome, selection, room.commands, ui, {0, 0, window.x, window.y});
+  // WelcomeActivity decides in the next frame whether the pop-up opens here, or in free play.
+  if (!is_welcome_dialog(selection.open_popup) && !selection.open_popup.empty())
+    selection.wanted_popup = std::exchange(selection.open_popup, {});
+  const auto panels = [&] { return std::tuple(selection.tab, selection.side, selection.dock.is_open); };
+  const auto before = panels();
+  popups(room);
+  draw_help(selection, ui, manual_topic(room));
+  draw_report(room.chrome, selection, ui);
+  // The search has opened a panel, which only free play has.
+  if (panels() != before) room.commands.steer(cmd::CardButton::Leave);
+  selection.open_popup.clear();
 }
 
 void LaboratoryPanels::gallery(Ui& ui) {

@@ -385,8 +385,8 @@ inline constexpr const char* kPresent =
     "moments.";
 inline constexpr const char* kYours = "Yours";  // the group of a user's own sessions and files
 inline constexpr const char* kKept =
-    "Your sessions, as you left them. They are stored on this device only; the oldest is deleted when "
-    "there is no more room.";
+    "Your sessions, as you left them. They are stored on this device only, and stay until you "
+    "delete them.";
 inline constexpr const char* kGallery = "Drop a scenario file or a cluster's logs here.";
 inline constexpr const char* kMakingSet = "Click lessons and exercises in the order you want.";
 inline constexpr const char* kAssignment = "Assignment";

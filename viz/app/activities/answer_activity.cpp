@@ -448,7 +448,8 @@ std::string AnswerActivity::link_to(const classroom::AnswerPosition& position) c
 
 std::string AnswerActivity::position_in_link() const {
   const std::string& result = card_.friends_result;
-  return link_to(position()) + (result.empty() ? "" : "&result=" + base::query_encoded(result));
+  return link_to(position()) + (card_.demonstration ? "&see" : "") +
+         (result.empty() ? "" : "&result=" + base::query_encoded(result));
 }
 
 // Somebody else has not solved the puzzle, seen a hint or tried an option.

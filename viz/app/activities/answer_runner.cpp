@@ -38,7 +38,6 @@ base::Status AnswerRunner::play(const AnswerCard& card) {
     if (is_played && !opening->result().played) return opening->result().played.error();
   }
   sessions_.leave();
-  sessions_.set_place({});
   if (card.reading == nullptr && card.chapter == &classroom::invent_raft()) work_.set_follows_path(true);
   bench_.begin(std::make_unique<AnswerActivity>(bench_, work_, host_, card, std::move(opening)));
   sessions_.announce();
@@ -69,6 +68,10 @@ base::Status AnswerRunner::play_as_linked(AnswerCard card, const lab::LinkParts&
                          : classroom::position_in_link(
                                *card.answer, {"moves=" + base::query_encoded(link.value("moves")), {}});
   if (moves) card.position = *moves;
+  for (const Mechanism& mechanism : kMechanisms) {
+    if (link.has("see") && card.reading == nullptr && card.answer->id == mechanism.answer)
+      card.demonstration = Demonstration{&mechanism, {}};
+  }
   if (link.has("result") && card.is_ending()) card.friends_result = link.value("result");
   if (!card.position.step && !is_round(*card.answer) && (host_.reduced_motion || link.has("paused")))
     card.position.step = 0;

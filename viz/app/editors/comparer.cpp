@@ -121,10 +121,11 @@ base::Status Comparer::follow_link(const std::string& value) {
 }
 
 void Comparer::act(const std::vector<sim::Command>& commands) {
-  if (bench_.has_variant()) bench_.runs()->keep_up(bench_.timeline());
+  const bool shows_both = bench_.shows_both_runs();
+  if (shows_both) bench_.runs()->keep_up(bench_.timeline());
   for (const sim::Command& command : commands) {
     const bool in_current = bench_.carry_out(command);
-    if (!bench_.has_variant() || !bench_.activity().refusal(command).empty()) continue;
+    if (!shows_both || !bench_.activity().refusal(command).empty()) continue;
     lab::Timeline& other = bench_.runs()->change_other();
     const bool is_possible = command.message == 0 && other.world().check(command).ok() &&
                              (is_of_clients(command.kind) || other.world().in_vain(command).empty());

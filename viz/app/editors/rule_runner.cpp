@@ -156,6 +156,7 @@ void RuleRunner::compare(lab::RunPair pair, const std::string& label, std::strin
   const CounterexampleActivity& activity = *begun;
   bench_.begin(std::move(begun));
   bench_.seek(activity.damage_us());
+  sessions_.note_work();
   sessions_.keep();
 }
 

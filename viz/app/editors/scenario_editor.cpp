@@ -161,7 +161,8 @@ void ScenarioEditor::revise(lab::Scenario script, const std::string& verb, std::
   const std::string name = verb + ": " + std::string(base::beginning(label, kMaxLabelBytes));
   keep_moments_in_place(*marks, index, script);
   const std::string moved = lab::displacement_warning(bench_.timeline().script(), script);
-  const bool is_in_both = !bench_.has_variant() || revise_other(script, index);
+  const bool is_in_both =
+      !bench_.has_variant() || (bench_.shows_both_runs() && revise_other(script, index));
   bench_.revise(std::move(script));
   bench_.say(name +
                  (is_in_both                    ? ""

@@ -176,7 +176,7 @@ base::Status SettingsEditor::roll_out(const std::string& changes) {
   // B gets the restarts, so it needs a branch of its own.
   if (bench_.view() == View::Compare && !bench_.has_variant())
     bench_.revise_other(lab::replay_with_settings(bench_.timeline(), "").value());
-  SideBySide* runs = bench_.runs();
+  SideBySide* runs = bench_.side_by_side();
   if (runs != nullptr) runs->keep_up(bench_.timeline());
   const auto commands_for = [&](const lab::Timeline& run) {
     const sim::WorldConfig& now = run.world().config();

@@ -1,5 +1,6 @@
 #include "viz/app/student/catalog.h"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -18,11 +19,19 @@ void Catalog::refresh() {
     return info.group == text::kYours || (info.is_task() && imported_.find(info.name) != nullptr);
   });
   std::vector<ScenarioInfo> mine;
-  for (const SessionStore::Entry& entry : sessions_.store().entries()) {
+  const std::vector<SessionStore::Entry> entries = sessions_.store().entries();
+  for (const SessionStore::Entry& entry : entries) {
     if (entry.place.number == sessions_.place().number || entry.is_over() || !entry.is_for(chrome_.student))
       continue;
     mine.push_back({ScenarioInfo::Kind::Kept, std::to_string(entry.place.number), entry.title, text::kKept,
                     text::kYours, entry.line});
+  }
+  // The sessions of other students and the open one are nothing to manage.
+  if (std::any_of(entries.begin(), entries.end(), [&](const SessionStore::Entry& entry) {
+        return entry.place.number != sessions_.place().number && entry.is_for(chrome_.student);
+      })) {
+    mine.push_back({ScenarioInfo::Kind::Kept, "0", "Manage sessions", text::kKept, text::kYours,
+                    "Save them as files, or delete them."});
   }
   for (ScenarioInfo& own : imported_.offers()) {
     own.group = text::kYours;

@@ -170,7 +170,7 @@ void draw_welcome(const Frame& frame, const Chrome& chrome, Selection& selection
   draw_notice(chrome, ui, rest);
   // A click on a server asks for the inspector. The keyboard's focus selects servers too, but only passes by.
   if (ImGui::IsMouseReleased(ImGuiMouseButton_Left) && selection.subject() != Subject{} &&
-      rest.contains(vec(ImGui::GetIO().MousePos)))
+      !ui.popup_is_open() && rest.contains(vec(ImGui::GetIO().MousePos)))
     commands.steer(cmd::CardButton::Leave);
 }
 
