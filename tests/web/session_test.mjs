@@ -85,6 +85,56 @@ test('a full storage is reported at once, and again only after something was kep
   await page.until('it says so again', isTold);
 });
 
+test('when the storage is full, the user chooses a session to save and delete', async ({ open, picture }) => {
+  const start = '?scenario=first_election&v=8&t=900000&paused';
+  const page = await open(start, small);
+  await makeBranches(page);
+  await page.open(start);
+  const first = () => page.page.evaluate(() => localStorage.getItem('raftarium.session 1'));
+  const before = await first();
+  await page.page.evaluate(fill);
+  await page.press('3');
+  await page.press('c');
+  await page.page.getByRole('alert').getByText('is full').waitFor();
+  await picture(page, 'page-storage-full');
+  await page.page.getByRole('button', { name: 'Manage sessions' }).click();
+  const coming = page.page.waitForEvent('download');
+  await page.click('sessions.save.1');
+  assert.match((await coming).suggestedFilename(), /\.branches\.json$/);
+  await page.click('sessions.delete.1');
+  assert.equal(await first(), before);
+  await page.click('sessions.confirm.1');
+  await page.until('the open session has the room', ({ wanted }) =>
+    ![null, wanted].includes(localStorage.getItem('raftarium.session 1')), before);
+  await page.open('?gallery');
+  await page.click('kept.1');
+  await page.until('S3 is down', ({ frame }) => frame?.members[2].process === 'crashed');
+});
+
+test("watching a friend's link stores nothing, but an action does, and asks for persistent storage", async ({
+  open, context, origin, lab,
+}) => {
+  const friend = await open('?scenario=first_election&v=8&t=900000&paused', small);
+  await makeBranches(friend);
+  const { search, hash } = new URL(friend.page.url());
+  await friend.page.close();
+  const watched = await context(small);
+  await watched.context.addInitScript(() => {
+    Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer' });
+    navigator.storage.persist = async () => (sessionStorage.setItem('asked', 'yes'), false);
+  });
+  const page = await lab(watched, origin, search + hash);
+  const stored = () => page.page.evaluate(() => [Object.keys(localStorage).sort(), sessionStorage.getItem('asked')]);
+  await page.page.reload();
+  await page.ready();
+  assert.equal((await page.frame()).branches.length, 2);
+  assert.deepEqual(await stored(), [['raftarium.controls'], null]);
+  await page.press('3');
+  await page.press('c');
+  await page.page.getByRole('alert').getByText('after seven days').waitFor();
+  assert.deepEqual(await stored(), [['raftarium.continue of ', 'raftarium.controls', 'raftarium.session 1'], 'yes']);
+});
+
 test('after a failed store, a reload prefers the address to the older session', async ({ origin, context, lab }) => {
   const page = await lab(await context(small), origin, '?scenario=first_election&v=8&t=900000&paused');
   await page.press('p');

@@ -391,6 +391,7 @@ TEST_CASE("the next start reads a changed file again, and keeps the content of a
   Program program(computer);
   EXPECT(program.files.title() == "*Week 4 (doc.json) - Raftarium");
   EXPECT(program.app.notice().starts_with("This is doc.json as you left it."));
+  EXPECT(program.app.is_stored());  // the workspace was its only copy
   const std::string whole = computer.state["workspace"];
   EXPECT(!program.files.reopen(parse_workspace(whole.substr(0, whole.size() - 5))).ok());
 }

@@ -65,6 +65,14 @@ void BrowserTab::reload() {
   start();
 }
 
+void BrowserTab::replace_tab() {
+  app().keep_session();
+  std::erase_if(storage_, [](const auto& stored) { return stored.first.starts_with("visit "); });
+  history_.clear();
+  push({.address = "", .id = ++ids_, .came = true});
+  start();
+}
+
 void BrowserTab::start() {
   screen_.reset();
   search_.clear();
@@ -80,19 +88,22 @@ void BrowserTab::start() {
 void BrowserTab::follow() {
   const std::string moment = storage_[base::text("visit ", here().id)];
   if (!moment.empty()) {
-    here().address = with_query_parts(
-        address(),
-        {"v", "t", "paused", "stage", "tab", "side", "server", "link", "message", "request", "entry",
-         "with", "compare", "answer", "rule", "setting", "q", "course", "disks"},
-        moment);
+    here().address =
+        with_query_parts(address(),
+                         {"v", "t", "paused", "stage", "tab", "side", "server", "link", "message",
+                          "request", "entry", "answer", "rule", "setting", "q", "course", "disks"},
+                         moment);
   }
   const Entry entry = here();
   const bool has_met = !storage_["met"].empty();
   const std::size_t place = std::strtoul(entry.session.c_str(), nullptr, 10);
+  const bool has_sessions = std::any_of(storage_.begin(), storage_.end(), [](const auto& stored) {
+    return stored.first.starts_with("session ") && !stored.second.empty();
+  });
   std::optional<std::size_t> session;
   if (place != 0 && session_in(place) == entry.session) {
     session = place;
-  } else if (entry.address.empty() && !entry.file && !entry.welcomes && has_met && !session_in(1).empty()) {
+  } else if (entry.address.empty() && !entry.file && !entry.welcomes && has_met && has_sessions) {
     session = 0;
   }
   follows_ = true;
@@ -235,8 +246,9 @@ void BrowserTab::changed(const std::string& link, const std::string& view) {
 
 void BrowserTab::store(const std::string& name, const std::string& text) {
   constexpr std::string_view kSession = "session ";
+  if (is_full && !name.starts_with("visit ") && text.size() > storage_[name].size()) return;
   storage_[name] = text;
-  if (follows_ || !name.starts_with(kSession)) return;
+  if (follows_ || text.empty() || !name.starts_with(kSession)) return;
   const std::string session = session_in(std::strtoul(name.c_str() + kSession.size(), nullptr, 10));
   if (!session.empty()) storage_[base::text("visit session ", here().id)] = here().session = session;
 }

@@ -39,11 +39,15 @@ class BrowserTab {
   const std::string& address() const { return history_[at_].address; }
   void draw(int frames = 1, double real_s = 1.0 / 60);
   void reload();
+  void replace_tab();                // closes the tab, and opens the bare address in a new one
   void travel(Direction direction);  // the browser's Back or Forward
   void drop(const File& file);
   void paste_link(const std::string& link);
   // Finishes the search and the chapter checks, and plays some runs of the experiment.
   void work();
+
+  std::map<std::string, std::string>& storage() { return storage_; }
+  bool is_full = false;  // the device refuses any text that needs more room than the one before it
 
   // The last ones that the program has handed out. Empty if there was none.
   std::string shared_link;

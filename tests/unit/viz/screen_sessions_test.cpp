@@ -140,9 +140,7 @@ TEST_SUITE("sessions") {
     }
   }
 
-  TEST_CASE(
-      "the shelf is limited: the session with the fewest acts makes room; two windows do not "
-      "overwrite each other") {
+  TEST_CASE("two windows do not overwrite each other") {
     Kept kept;
     Visit one(kept);
     REQUIRE(one.app().open("first_election").ok());
@@ -162,21 +160,6 @@ TEST_SUITE("sessions") {
     one.crash(ImGuiKey_3);
     EXPECT(kept["session 1"] == others);
     EXPECT_FALSE(kept["session 2"].empty());
-    const std::string mine = kept["session 2"];
-    const auto poke = [&] {
-      Visit more(kept);
-      REQUIRE(more.app().open("first_election").ok());
-      more.play_until(100'000);
-      more.crash(ImGuiKey_1);
-    };
-    while (kept["session 12"].empty()) poke();
-    const std::string least = kept["session 3"];
-    poke();
-    EXPECT(kept["session 3"] != least);
-    // Sessions with more acts stay, although they are older.
-    EXPECT(kept["session 1"] == others);
-    EXPECT(kept["session 2"] == mine);
-    EXPECT(kept.count("session 13") == 0);
   }
 }
 

@@ -184,21 +184,20 @@ TEST_SUITE("the first visit") {
   }
 
   TEST_CASE("the visitor takes over the running cluster, and then nothing happens by itself") {
-    for (const std::string way : {"card.leave", "member.2", "a key", "the gallery"}) {
+    for (const std::string way : {"card.leave", "member.2", "a key"}) {
       CAPTURE(way);
       NewDevice device;
       Screen visitor({1280, 800}, device.host());
       visitor.app().welcome();
       visitor.draw(3);
-      if (way == "a key" || way == "the gallery") {
-        visitor.key(way == "a key" ? ImGuiKey_P : ImGuiKey_G);
+      if (way == "a key") {
+        visitor.key(ImGuiKey_P);
       } else {
         visitor.click(way);
       }
       visitor.draw(3);
       EXPECT(device.is_met);
       EXPECT(visitor.has("panel.top_bar"));
-      EXPECT(visitor.has("gallery") == (way == "the gallery"));
       visitor.app().seek(4'000'000);
       visitor.draw(3);
       EXPECT(visitor.frame().requests.size() == (way == "a key" ? 1 : 0));
