@@ -71,7 +71,7 @@ class App : public CommandSink {
   void paste_table(const std::string& text) { bench_.notices().report(opened(views_.open_table(text))); }
   View view() const { return bench_.view(); }
   // Hosts call it before they end.
-  void keep_session() { sessions_.bookmark(true); }
+  void keep_session() { sessions_.keep(); }
   void save_work();
   void show_sessions();  // to save or delete them
   // Stores the session and returns to the gallery.

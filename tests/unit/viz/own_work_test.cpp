@@ -277,6 +277,18 @@ TEST_SUITE("own work") {
     EXPECT((!user.app().is_led() && user.is_down(2)));
   }
 
+  TEST_CASE("an older session does not hide the course from a reader who has turned to it") {
+    User user("");
+    user.press("card.leave");
+    user.crash(2);
+    user.steer(cmd::OpenCourseItem{classroom::first_path().front(), true});
+    user.go("?answer=invent-done");
+    user.storage()["lessons"] = "answer:invent-copies";
+    user.go("");
+    user.press("card.next");
+    EXPECT(user.screen().view("answer") == "invent-commit");
+  }
+
   TEST_CASE("Invent Raft opens the first round that is not finished") {
     const std::vector<classroom::CourseItem> path = classroom::first_path();
     for (const std::size_t finished : {std::size_t{1}, std::size_t{4}, path.size()}) {

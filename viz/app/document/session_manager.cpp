@@ -188,6 +188,13 @@ void SessionManager::bookmark(bool unless_revisited) {
     store_bookmark(kTabPrefix + continue_key(), here);
 }
 
+void SessionManager::prefer_course() {
+  for (const std::string& key : {kTabPrefix + continue_key(), continue_key()}) {
+    const std::optional<Bookmark> bookmark = load_bookmark(key);
+    if (bookmark && bookmark->place.number != 0) store_bookmark(key, std::nullopt);
+  }
+}
+
 std::optional<Bookmark> SessionManager::to_continue() const {
   for (const std::string& key : {kTabPrefix + continue_key(), continue_key()}) {
     if (std::optional<Bookmark> bookmark = load_bookmark(key)) return bookmark;

@@ -49,6 +49,8 @@ class SessionManager {
   // Stores the session, and makes what is open the target of Continue in this tab. With `unless_revisited`, something
   // that the user only passes on their way through the browser's history leaves the target as it is.
   void bookmark(bool unless_revisited);
+  // The user turns to the course, so Continue no longer leads to an older session. The gallery still has that.
+  void prefer_course();
   void set_revisited(bool is_revisited) { is_revisited_ = is_revisited; }
   // What was left last in this tab, or else the last work on this device. Returns nullopt if the course comes next, or
   // nothing.
