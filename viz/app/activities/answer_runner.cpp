@@ -128,6 +128,7 @@ base::Status AnswerRunner::show(const std::string& id) {
 void AnswerRunner::open_in_course(const cmd::OpenCourseItem& command) {
   using Kind = classroom::CourseItem::Kind;
   work_.set_follows_path(command.on_first_path);
+  sessions_.prefer_course();
   const std::string& name = command.item.name;
   if (command.item.kind == Kind::Answer) bench_.notices().report(open(name));
   if (command.item.kind == Kind::Lesson) bench_.steer(cmd::OpenLesson{name});
