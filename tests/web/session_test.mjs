@@ -121,6 +121,7 @@ test("watching a friend's link stores nothing, but an action does, and asks for 
   const watched = await context(small);
   await watched.context.addInitScript(() => {
     Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer' });
+    if (!navigator.storage) return; // about:blank
     navigator.storage.persist = async () => (sessionStorage.setItem('asked', 'yes'), false);
   });
   const page = await lab(watched, origin, search + hash);

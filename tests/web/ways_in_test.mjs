@@ -30,6 +30,8 @@ const ways = {
   },
   'Can you break Raft?': async (lab) => {
     await lab.click('welcome.break');
+    await lab.until('the board', ({ view }) => view.answer === 'invent-attack');
+    await lab.click('card.next');
     await move(lab, 0, 'offer.isolate');
     await move(lab, 1, 'offer.put');
     return (after) => lab.until(`two moves are there after ${after}`, hasMoves, 2);
