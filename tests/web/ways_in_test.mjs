@@ -71,7 +71,7 @@ for (const [way, work] of Object.entries(ways)) {
     await lab.click('course');
     await lab.place('course.close');
     await lab.press('Escape');
-    await lab.until('the first screen is back', ({ regions }) => regions['welcome.purpose'] && !regions['course.close']);
+    await lab.until('the first screen', ({ regions }) => regions['welcome.purpose'] && !regions['course.close']);
     await lab.click('card.next');
     await isThere('the logo, a reload, a dialog and Continue');
     const sessions = await lab.page.evaluate(() => Object.keys(localStorage).filter((key) => /\.session /.test(key)));

@@ -17,8 +17,8 @@ export function recall(name) {
   }
 }
 
-// Sessions are stored as "session 1", "session 2" and so on (viz/app/document/session_store.h). Returns a name that identifies the
-// session in this place, because another one may take the place later. Empty if there is none.
+// Sessions are stored as "session 1", "session 2" and so on (viz/app/document/session_store.h). Returns a name that
+// identifies the session in this place, because another one may take the place later. Empty if there is none.
 export function sessionIn(place) {
   const [, title, , first] = recall(`session ${place}`)?.split('\n', 1)[0].split('\t') ?? [];
   return title ? `${place} ${first ?? title}` : '';
