@@ -57,6 +57,9 @@ def check_writer(folder, words, count=1):
             (out / name).write_bytes(OLD)
         done = run(folder, words, prepare)
         assert not list((folder / "tmp").iterdir()), ("temporary files are left", done)
+        for backup in out.glob("*.backup-*"):
+            assert backup.read_bytes() == OLD, done
+            backup.unlink()
         return done, contents(out)
 
     # The second limit lets all files but the largest be written.

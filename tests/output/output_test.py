@@ -116,6 +116,25 @@ def test_old_files_survive(cli, folder, line, count):
     failures.check_writer(folder, [cli, *words_of(line)], count)
 
 
+@pytest.mark.parametrize("line, pattern", [
+    (f"explore s.json {GOAL}", "s_found.json"), (f"fuzz {FAILING_SEED}", "calm_*.json"),
+    (f"check s.json --seeds 1..1 {SKELETON}", "check_*.json"), ("logs incident --report a.md", "a.svg"),
+    ("logs incident --reproduce a.json", "a_mended.json"), ("grade ada.json --out g.csv", "g.csv")])
+def test_a_file_that_the_user_has_edited_is_kept_with_its_permissions(run, folder, line, pattern):
+    run(line)
+    run(line)
+    file, = folder.glob(pattern)
+    fresh = file.read_bytes()
+    assert not list(folder.glob("*.backup-*"))
+    for number in (1, 2):
+        file.write_text(f"my notes {number}")
+        file.chmod(0o600)
+        done = run(line)
+        backup = file.with_suffix(f".backup-{number}{file.suffix}")
+        assert backup.name in done.stdout + done.stderr and file.read_bytes() == fresh, done
+        assert backup.read_text() == f"my notes {number}" and stat.S_IMODE(backup.stat().st_mode) == 0o600
+
+
 def test_links_and_permissions_stay(run, folder):
     story = run("export s.json -f story").stdout
     real, longest = folder / "no_program/real", "n" * 255

@@ -22,6 +22,7 @@
 #include "cli/stopwatch.h"
 #include "json/json_writer.h"
 #include "logs/why/wording.h"
+#include "output/backups.h"
 #include "output/files.h"
 
 namespace raftarium::cli {
@@ -290,14 +291,19 @@ class Checking {
       replayed_file_ = request_.file;
     }
     output::Files files({.make_folders = true});
+    std::string note;
     if (!scenario_file_.empty()) {
       replayed_file_ = scenario_file_;
-      files.add(scenario_file_) << lab::to_json(check::scenario_of(played), true);
+      const std::string text = lab::to_json(check::scenario_of(played), true);
+      note = output::back_up(scenario_file_, text, files);
+      files.add(scenario_file_) << text;
     }
     recording_file_ = !request_.record.empty() ? request_.record : keeps ? stem + ".ndjson" : "";
     recording_file_ = name_for_finding(recording_file_);
     if (!recording_file_.empty()) files.add(recording_file_) << to_ndjson(played.recording);
-    return files.commit();
+    base::Status written = files.commit();
+    if (written && !note.empty()) err_ << base::printable(note) << '\n';
+    return written;
   }
 
   void tell_failure(const check::Recording& recording) {

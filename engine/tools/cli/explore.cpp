@@ -134,7 +134,9 @@ int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err)
   if (!explored) return refuse("explore: " + explored.error().message);
   const std::int64_t ms = watch.elapsed_ms();
 
-  const base::Status saved = explored->scenario ? save_scenario(*explored->scenario, file) : base::Status();
+  const base::Status saved = explored->scenario
+                                 ? save_scenario(*explored->scenario, file, !request.out.empty(), err)
+                                 : base::Status();
   if (!saved) return refuse(verdict_of(request, *explored) + "\nexplore: " + saved.error().message);
   if (request.options.json) {
     out << exploration_json(request, *explored, ms, file) << '\n';

@@ -335,7 +335,7 @@ class Fuzzing {
                                         "_", finding.seed, ".json");
     const std::string file =
         name_for_finding(json::with_slashes((std::filesystem::path(request_.out) / name).string()));
-    if (const auto status = save_scenario(shortened.scenario, file); !status) {
+    if (const auto status = save_scenario(shortened.scenario, file, false, err_); !status) {
       err_ << "fuzz: " << status.error().message << '\n';
       return false;
     }

@@ -18,6 +18,7 @@
 #include "json/given_file.h"
 #include "lab/telling/narration_fold.h"
 #include "lab/timeline/play.h"
+#include "output/backups.h"
 #include "output/extensions.h"
 #include "output/files.h"
 
@@ -150,8 +151,8 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
   std::vector<std::string> own{request.roster, request.metadata, request.out, request.results, request.set};
   if (!request.out.empty()) own.push_back(details_file(request.out));
   std::error_code error;
-  for (std::size_t number = 1; fs::exists(backup_name(request.out, number), error); ++number)
-    own.push_back(backup_name(request.out, number));
+  for (std::size_t number = 1; fs::exists(output::backup_name(request.out, number), error); ++number)
+    own.push_back(output::backup_name(request.out, number));
   const auto is_own = [&](const std::string& path) {
     return std::any_of(own.begin(), own.end(), [&](const std::string& file) { return is_of(path, file); });
   };
@@ -193,7 +194,7 @@ base::Result<std::vector<std::string>> put_grades(const GradeOutput& target,
   std::vector<std::string> notes;
   if (!target.is_printed && target.file.empty()) return notes;
   const auto put = [&](const std::string& text) {
-    if (std::string note = back_up(target.file, text, files); !note.empty())
+    if (std::string note = output::back_up(target.file, text, files); !note.empty())
       notes.push_back(std::move(note));
     (target.is_printed ? out : files.add(target.file)) << text;
   };

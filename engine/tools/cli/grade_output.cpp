@@ -8,8 +8,8 @@
 
 #include "archive/zip_archive.h"
 #include "base/encoding.h"
-#include "base/text.h"
 #include "output/extensions.h"
+#include "output/files.h"
 
 namespace raftarium::cli {
 
@@ -42,27 +42,6 @@ GradeOutput grade_output_of(const std::string& out) {
     return {.is_printed = true, .is_json = out == "json"};
   const std::string extension = output::extension_of(out);
   return {.file = out, .is_json = extension == ".json", .has_tabs = extension == ".tsv"};
-}
-
-std::string backup_name(const std::string& file, std::size_t number) {
-  const std::filesystem::path path(file);
-  return std::filesystem::path(path)
-      .replace_extension(base::text(".backup-", number, path.extension().string()))
-      .string();
-}
-
-std::string back_up(const std::string& file, std::string_view fresh, output::Files& files) {
-  std::error_code error;
-  if (output::is_stream(file) || !std::filesystem::is_regular_file(file, error)) return {};
-  std::ifstream in(std::filesystem::path(file), std::ios::binary);
-  const std::string old(std::istreambuf_iterator<char>(in), {});
-  const bool has_rows = old.find_first_not_of("\r\n", old.find_first_of("\r\n")) != old.npos;
-  if (!has_rows || old == fresh) return {};
-  std::size_t number = 1;
-  while (std::filesystem::exists(std::filesystem::symlink_status(backup_name(file, number), error)))
-    ++number;
-  files.add(backup_name(file, number)) << old;
-  return "The earlier " + file + " is now " + backup_name(file, number) + ".";
 }
 
 base::Status copy_autograder(const std::string& name, const archive::NamedFiles& more,

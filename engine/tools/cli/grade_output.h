@@ -3,11 +3,9 @@
 
 #include <iosfwd>
 #include <string>
-#include <string_view>
 
 #include "archive/zip_append.h"
 #include "base/result.h"
-#include "output/files.h"
 
 namespace raftarium::cli {
 
@@ -20,12 +18,6 @@ struct GradeOutput {
   bool has_tabs = false;  // a .tsv file
 };
 GradeOutput grade_output_of(const std::string& out);
-
-// "grades.csv" → "grades.backup-1.csv"
-std::string backup_name(const std::string& file, std::size_t number);
-// If `file` has a table that is not `fresh`, adds a copy under an unused backup_name() to `files`. Returns a note for
-// the teacher, or an empty text if there is nothing to keep.
-std::string back_up(const std::string& file, std::string_view fresh, output::Files& files);
 
 // Copies the archive `name`, which the build puts next to this program, to autograder.zip in `folder`, and adds `more`.
 // Prints its path. Warns if it was built for a processor that Gradescope does not have.

@@ -19,6 +19,7 @@
 #include "cli/programs.h"
 #include "gradebook/csv.h"
 #include "json/json_writer.h"
+#include "output/backups.h"
 #include "output/files.h"
 
 namespace raftarium::cli {
@@ -236,7 +237,7 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
   }
   // The table is replaced after each stage, long before it has all grades again.
   output::Files backup;
-  const std::string note = back_up(target.file, "", backup);
+  const std::string note = output::back_up(target.file, "", backup);
   if (const base::Status kept = backup.commit(); !kept) return fail(kept.error());
   if (!note.empty()) err << base::printable(note) << '\n';
 

@@ -15,6 +15,7 @@
 #include "hunt/bugs/bug_hunt.h"
 #include "json/did_you_mean.h"
 #include "lab/scenario/rollout.h"
+#include "output/backups.h"
 #include "output/files.h"
 #include "output/temporary.h"
 #include "platform/console.h"
@@ -69,8 +70,15 @@ base::Result<hunt::Target> read_target(const TargetOptions& options, const lab::
   return target;
 }
 
-base::Status save_scenario(const lab::Scenario& scenario, const std::string& file) {
-  return output::write_file(file, lab::to_json(scenario, true), {.make_folders = true});
+base::Status save_scenario(const lab::Scenario& scenario, const std::string& file, bool is_named,
+                           std::ostream& err) {
+  const std::string text = lab::to_json(scenario, true);
+  output::Files files({.make_folders = true});
+  const std::string note = is_named ? "" : output::back_up(file, text, files);
+  files.add(file) << text;
+  base::Status written = files.commit();
+  if (written && !note.empty()) err << base::printable(note) << '\n';
+  return written;
 }
 
 void narrate_saved(const lab::Scenario& scenario, const std::string& file, std::ostream& out,

@@ -27,8 +27,9 @@ base::Result<raft::Bug> read_bug(const std::string& name);
 // `scenario` may be null if clusters are random.
 base::Result<hunt::Target> read_target(const TargetOptions& options, const lab::Scenario* scenario);
 
-// Makes the file's folder if it is missing.
-base::Status save_scenario(const lab::Scenario& scenario, const std::string& file);
+// Makes the file's folder if it is missing. Unless the user has named the file, backs up another one of that name.
+base::Status save_scenario(const lab::Scenario& scenario, const std::string& file, bool is_named,
+                           std::ostream& err);
 // Prints the story of a saved scenario if it is short enough to read, and how to watch it.
 void narrate_saved(const lab::Scenario& scenario, const std::string& file, std::ostream& out,
                    std::ostream& err);

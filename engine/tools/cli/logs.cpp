@@ -21,6 +21,7 @@
 #include "logs/tell/report.h"
 #include "logs/tell/reproduce.h"
 #include "logs/why/wording.h"
+#include "output/backups.h"
 #include "output/files.h"
 #include "platform/console.h"
 
@@ -157,6 +158,9 @@ base::Status write_files(const logs::Account& account, const LogsRequest& reques
     if (std::any_of(request.paths.begin(), request.paths.end(), is_it))
       return base::Error{base::printable(content.first) +
                          " is one of the logs and would be overwritten; choose another file"};
+    const bool is_named = content.first == request.report || content.first == request.reproduce;
+    const std::string note = is_named ? "" : output::back_up(content.first, content.second, files);
+    if (!note.empty()) told << base::printable(note) << '\n';
     files.add(content.first) << content.second;
   }
   base::Status written = files.commit();

@@ -54,7 +54,7 @@ std::string temporary_beside(const Target& target) {
 // One file from its creation to its rename. After the first error it does nothing more.
 class Files::Pending : private std::streambuf {
  public:
-  Pending(std::string path, const Options& options)
+  Pending(std::string path, const std::string& like, const Options& options)
       : path_(std::move(path)), target_(find_target(path_)), sync_(options.sync) {
     setp(buffer_.data(), buffer_.data() + buffer_.size());
     handle_signals();
@@ -63,7 +63,7 @@ class Files::Pending : private std::streambuf {
     } else if (target_.is_stream) {
       note(file_.open_stream(target_));
     } else {
-      create_temporary(options.make_folders);
+      create_temporary(options.make_folders, like.empty() ? target_ : find_target(like));
     }
   }
   Pending(const Pending&) = delete;
@@ -111,7 +111,7 @@ class Files::Pending : private std::streambuf {
     if (error && status_) status_ = unwritable(path_, error, detail);
   }
 
-  void create_temporary(bool make_folders) {
+  void create_temporary(bool make_folders, const Target& like) {
     const CriticalSection critical;
     std::error_code error;
     if (make_folders) fs::create_directories(target_.folder(), error);
@@ -119,7 +119,7 @@ class Files::Pending : private std::streambuf {
     std::string name;
     do {
       name = temporary_beside(target_);
-      error = file_.create(name, target_);
+      error = file_.create(name, like);
     } while (error == std::errc::file_exists);
     if (error) return note(error, folder_detail(target_));
     temporary_.emplace(name);
@@ -152,8 +152,8 @@ Files::Files(Options options) : options_(options) {}
 
 Files::~Files() = default;
 
-std::ostream& Files::add(const std::string& path) {
-  auto file = std::make_unique<Pending>(path, options_);
+std::ostream& Files::add(const std::string& path, const std::string& like) {
+  auto file = std::make_unique<Pending>(path, like, options_);
   for (const auto& earlier : pending_) file->refuse_if_same(*earlier);
   return pending_.emplace_back(std::move(file))->stream();
 }

@@ -32,7 +32,8 @@ class Files {
   ~Files();  // discards whatever was not committed
 
   // Returns the stream for the file's contents, which is valid until commit(). Errors are reported by commit().
-  std::ostream& add(const std::string& path);
+  // `like` may name another file, whose permissions it then gets.
+  std::ostream& add(const std::string& path, const std::string& like = {});
   // The error names the file and the system's reason: "a.csv cannot be written: No space left on device".
   base::Status commit();
 
