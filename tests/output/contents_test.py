@@ -127,7 +127,11 @@ def test_share_repeats_the_warnings_of_the_check(call, fence):
 
 def test_share_adds_built_in_tasks_and_counts_first_answers(call):
     for words, link in (("elections", "?lesson=elections"), ("split_vote", "?exercise=split_vote"),
-                        ("split_vote --count-first", "?set=split_vote&count=first")):
+                        ("split_vote --count-first", "?set=split_vote&count=first"),
+                        ("longest_log", "?exercise=longest_log&set=longest_log&count=first"),
+                        ("longest_log --title W", "?set=longest_log&title=W&count=first"),
+                        ("elections longest_log", "?set=elections+longest_log&count=first"),
+                        ("elections longest_log --count-retries", "?set=elections+longest_log")):
         done = call(f"share {words}")
         assert (done.stdout.strip(), done.stderr) == (link, "")
     link = call(["share", "elections", EXERCISE, "longest_log", "--title", "W", "--count-first"]).stdout.strip()
@@ -136,6 +140,25 @@ def test_share_adds_built_in_tasks_and_counts_first_answers(call):
     call.refused("share elections longest_lgo", 'did you mean "longest_log"')
     call.refused("share elections elections", "two tasks")
     call.refused("share elections --count-first", "has no effect")
+
+
+def test_share_makes_practice_of_exercises_with_one_answer_for_all(call):
+    grade = ["grade", FIFTH / "submissions/ben.json", "--out", "csv", "--set"]
+    for option in ([], ["--count-retries"]):
+        link = call(["share", "split_vote", "three_terms", *option], 0, "earn no point: three_terms").stdout.strip()
+        assert link.endswith("&practice=three_terms")
+        assert "three_terms" not in call([*grade, link], 0, "split_vote").stdout
+    call([*grade, "?set=split_vote+three_terms"], 0, "split_vote,three_terms")
+    call.refused([*grade, "?set=split_vote+three_terms&practice=three_tersm"], 'did you mean "three_terms"')
+
+
+def test_the_guides_assignments_are_those_that_share_makes(call):
+    guide = (ROOT / "assets/docs/teachers/teaching.md").read_text(encoding="utf-8")
+    links = re.findall(r"\| `(\?set=([\w+]+)[^`]*)` \|", guide)
+    assert len(links) >= 5
+    for link, names in links:
+        assert call(["share", *names.split("+"), "--title", "Lab"]).stdout.strip().replace("&title=Lab", "") == \
+            link.replace("&title=Lab", "")
 
 
 @pytest.mark.parametrize("rest", ["\n\n## Two\n\n```raftarium\n{}\n```\n", "\n\n## Two\n\nText.\n", "\n``\nText.\n",
@@ -152,9 +175,9 @@ def test_the_guides_chapter_is_checked_and_shared(call):
     assert len(chapter.splitlines()) <= 12
     call(["lesson", "check", write("week3.md", chapter)], 0, "ok week3  1 question, 1 with steps: Week 3")
     shared = call("share week3.md split_vote")
-    assert shared.stdout.startswith("?set=week3+split_vote#t=") and not shared.stderr
+    assert shared.stdout.startswith("?set=week3+split_vote&count=first#t=") and not shared.stderr
     assert call(["open", shared.stdout.strip()]).stdout == chapter
-    assert call("share week3.md figure-8 split_vote").stdout.startswith("?set=week3+answer%3Afigure-8+split_vote#t=")
+    assert call("share week3.md figure-8 split_vote").stdout.startswith("?set=week3+answer%3Afigure-8+split_vote&count")
     for right, wrong, status, said in [
         ("S1.role == leader", "S2.role == leader", 1, "at step 2, this is false: S2.role == leader"),
         ("leaders == 2", "leaders == 4", 1, "off: step 1 never ends"),
@@ -233,7 +256,7 @@ def test_the_course_goes_through_the_same_check(call):
 
 def test_an_assignment_can_begin_with_reading(call):
     shared = call("share invent_raft figure-8 chapter:elections split_vote")
-    assert shared.stdout == "?set=chapter%3Ainvent_raft+answer%3Afigure-8+chapter%3Aelections+split_vote\n"
+    assert shared.stdout == "?set=chapter%3Ainvent_raft+answer%3Afigure-8+chapter%3Aelections+split_vote&count=first\n"
     assert not shared.stderr
     call.refused("share answer:longest-lg split_vote", "unknown", 'did you mean "answer:longest-log"')
     call.refused("share invent-copies split_vote", "share invent_raft instead")

@@ -47,7 +47,6 @@ async function makeAssignment(teacher) {
     regions['set.copy'] && Object.keys(regions).find((name) => /^exercise\.\w+_[0-9a-f]{6}$/.test(name)));
   await teacher.click(table);
   await teacher.choose('be the server everything', 'exercise.play_everything');
-  await teacher.click('set.count');
   await teacher.click('set.title');
   await teacher.page.keyboard.type('Week 3');
   await teacher.click('set.copy');

@@ -185,7 +185,7 @@ struct Chrome {
   bool has_points(const TaskSet& tasks) const {
     return std::any_of(scenarios.begin(), scenarios.end(), [&](const ScenarioInfo& info) {
       return (info.kind == ScenarioInfo::Kind::Exercise || (info.has_turns && tasks.counts_turns)) &&
-             tasks.place(info.name) > 0;
+             tasks.is_graded(info.name);
     });
   }
   bool is_done(const std::string& task) const {

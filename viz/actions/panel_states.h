@@ -213,7 +213,7 @@ struct DockState {
 // A teacher's choice of tasks in the gallery.
 struct MakingSet {
   bool on = false;
-  TaskSet set;
+  TaskSet set = classroom::new_task_set();
 };
 
 struct GalleryState {

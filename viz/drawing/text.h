@@ -89,6 +89,8 @@ inline constexpr const char* kSolvedByNobody =
 inline constexpr const char* kNotCounted = "Not counted without an ID";
 inline constexpr const char* kEnterId = "Enter ID";
 inline constexpr const char* kOnlyFirstCounts = "In this assignment, only your first answer counts.";
+inline constexpr const char* kPracticeInAssignment =
+    "In this assignment, this is practice, and earns no point.";
 inline constexpr const char* kFirstWasWrong = "Your first answer was wrong, so this is practice now.";
 inline constexpr const char* kNotAtFirst = "This was not the first answer, so it earns no point.";
 inline constexpr const char* kOnlyPractice = "You have solved this already, so this is practice.";
@@ -397,12 +399,12 @@ inline constexpr const char* kAboutTurns =
 inline constexpr const char* kTurnsTip =
     "Click to change: turns are practice, or each one earns a point if it is won without Show me.";
 inline constexpr const char* kAboutReading =
-    "Each lesson runs on a simulated Raft cluster. There is nothing to submit.";
+    "Each task runs on a simulated Raft cluster. There is nothing to submit.";
 inline constexpr const char* kWholeGallery = "Shows all lessons, scenarios and exercises.";
 inline constexpr const char* kSetTitle = "Title, such as Week 3";
 inline constexpr const char* kSetId = "Student ID, such as Canvas login";
 inline constexpr const char* kCountingTip =
-    "For questions that stay the same. Click to change: practice with retries, or only the first answer counts.";
+    "For questions that stay the same. Click to change: only the first answer counts, or any retry does too.";
 inline constexpr const char* kSetHint = "Back to the tasks that your teacher chose.";
 inline constexpr const char* kGallerySearch = "Search";
 inline constexpr const char* kGalleryEmpty = "No matching lessons, scenarios or exercises.";

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "base/text.h"
+#include "classroom/submissions/task_set.h"
 #include "support/seeds.h"
 #include "support/test.h"
 
@@ -72,7 +73,7 @@ TEST_CASE("A right answer with a wrong reason does not solve an exercise") {
 TEST_CASE("The README of the exercises has the measured figures") {
   std::ifstream file(RAFTARIUM_EXERCISES_README);
   const std::string page{std::istreambuf_iterator<char>(file), {}};
-  const std::size_t warning = page.find("**Do not grade");
+  const std::size_t warning = page.find("**Eight exercises are practice");
   REQUIRE(warning != std::string::npos);
   const std::string unfit = page.substr(warning, page.find("\n\n", warning) - warning);
   for (const Exercise& exercise : exercises()) {
@@ -81,6 +82,9 @@ TEST_CASE("The README of the exercises has the measured figures") {
     EXPECT_MESSAGE(page.find(row) != std::string::npos, row);
     const bool is_always_copied = page.find(row + "100 %") != std::string::npos;
     EXPECT_MESSAGE(is_always_copied == (unfit.find("`" + exercise.name + "`") != std::string::npos), row);
+    TaskSet assignment;
+    assignment.toggle(exercise.name);
+    EXPECT_MESSAGE(is_always_copied == assignment.is_practice(exercise.name), row);
   }
   for (std::size_t i = 0; i < exercises().size(); ++i) {
     const Exercise& exercise = exercises()[i];

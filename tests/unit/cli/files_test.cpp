@@ -108,14 +108,15 @@ TEST_CASE("the user's own lessons and exercises can be shared as a link, several
     return said([&](auto& out, auto& err) { return open(link, out, err); });
   };
   const std::string link = shared({one}, "").out;
-  EXPECT(link.rfind("?exercise=quiz_1#t=", 0) == 0);
+  EXPECT(link.rfind("?exercise=quiz_1&set=quiz_1&count=first#t=", 0) == 0);
   const std::string printed = opened(link).out;
   EXPECT(classroom::read_exercise("again.json", printed)->text == text);
   const std::string set = shared({one, two}, "Week 3").out;
-  EXPECT(set.rfind("?set=quiz_1+quiz_2&title=Week+3#t=", 0) == 0);
+  EXPECT(set.rfind("?set=quiz_1+quiz_2&title=Week+3&count=first#t=", 0) == 0);
   EXPECT(opened(set).out == "==> quiz_1.json <==\n" + printed + "==> quiz_2.json <==\n" + printed);
   EXPECT(shared({one, one}, "").err == one + ": two tasks are called \"quiz_1\"\n");
-  EXPECT(shared({one, folder.write("s.json", kScenario)}, "").out.starts_with("?set=quiz_1+s_scenario#t="));
+  EXPECT(shared({one, folder.write("s.json", kScenario)}, "")
+             .out.starts_with("?set=quiz_1+s_scenario&count=first#t="));
   EXPECT(shared({one, folder.write("other.json", "{}")}, "").status == 2);
   EXPECT(opened("#t=AAAA").status == 2);
 }

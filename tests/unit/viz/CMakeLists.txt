@@ -25,6 +25,7 @@ raftarium_test(
     auto_speed_test.cpp marks_test.cpp stage_test.cpp step_faults.cpp calm_stage_test.cpp cells_test.cpp
     ring_layout_test.cpp label_placer_test.cpp focus_test.cpp random_visits_test.cpp shown_callouts_test.cpp
     disks_test.cpp first_sight_test.cpp screen_board_test.cpp pace_test.cpp homework_test.cpp loading_test.cpp
+    new_assignment_test.cpp
     limits_test.cpp record_test.cpp replay_test.cpp by_hand_test.cpp waiting_test.cpp room_test.cpp
     browser_tab.cpp own_work_test.cpp
   DEPENDS gradebook hunt incident watch viz measure check logs bench_heap)

@@ -188,7 +188,7 @@ void BrowserTab::push(Entry entry) {
 std::string BrowserTab::assignment() const {
   const LinkParts parts = parts_of_link(address());
   std::string query;
-  for (const char* name : {"set", "title", "id", "count", "turns"}) {
+  for (const char* name : {"set", "title", "id", "count", "turns", "practice"}) {
     if (parts.has(name)) query += base::text('&', name, '=', base::query_encoded(parts.value(name)));
   }
   return query;

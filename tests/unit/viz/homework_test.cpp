@@ -322,7 +322,7 @@ TEST_SUITE("homework") {
       teacher.click("set.turns");
       EXPECT_FALSE(teacher.has("set.warning"));
       teacher.click("set.copy");
-      EXPECT(device.link == "?set=chapter%3Ainvent_raft&turns=points");
+      EXPECT(device.link == "?set=chapter%3Ainvent_raft&count=first&turns=points");
     }
   }
 

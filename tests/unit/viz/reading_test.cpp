@@ -286,7 +286,7 @@ TEST_SUITE("reading") {
     teacher.draw(3);
     teacher.click("lesson.answer:longest-log");  // without scrolling
     teacher.click("set.copy");
-    EXPECT(link == "?set=chapter%3Ainvent_raft+answer%3Alongest-log");
+    EXPECT(link == "?set=chapter%3Ainvent_raft+answer%3Alongest-log&count=first");
   }
 
   TEST_CASE("Image or video gets the steps of an answer, unless the reader has changed its run") {

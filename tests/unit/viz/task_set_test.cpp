@@ -121,13 +121,13 @@ TEST_SUITE("sets of tasks") {
       return device.link;
     };
     teacher.key(ImGuiKey_Enter);  // adds the first match
-    EXPECT(copied() == "?set=split_votes");
+    EXPECT(copied() == "?set=split_votes&count=first");
     teacher.click("lesson.split_votes");  // removes it again
     EXPECT(copied().empty());
     teacher.click("lesson.split_votes");
     teacher.click("set.title");
     teacher.type("Week 3");
-    EXPECT(copied() == "?set=split_votes&title=Week+3");
+    EXPECT(copied() == "?set=split_votes&title=Week+3&count=first");
     EXPECT(teacher.view("scenario") == "first_election");
     teacher.click("set.leave");
     EXPECT(teacher.has("gallery.make_set"));
@@ -208,7 +208,7 @@ TEST_SUITE("sets of tasks") {
     teacher.click("exercise.quiz_1");
     teacher.click("lesson.first_steps");
     teacher.click("set.copy");
-    REQUIRE(desk.link.rfind("?set=quiz_1+first_steps#t=", 0) == 0);
+    REQUIRE(desk.link.rfind("?set=quiz_1+first_steps&count=first#t=", 0) == 0);
 
     Device device;
     {

@@ -65,8 +65,12 @@ void ExerciseActivity::show() {
   if (progress_.solved()) offer_what_follows(own(), chrome, card);
   if (own().has_rounds() && chrome.is_done(own().name) && !progress_.solved())
     card.text.insert(card.text.begin(), lab::paragraph(text::kOnlyPractice));
-  if (chrome.set && chrome.set->counts_first && chrome.set->place(own().name) > 0 &&
-      own().has_fixed_question()) {
+  if (chrome.set && chrome.set->is_practice(own().name)) {
+    card.text.insert(card.text.begin(),
+                     lab::paragraph(text::kPracticeInAssignment, lab::Phrase::Face::Strong));
+    card.is_uncounted = false;
+  } else if (chrome.set && chrome.set->counts_first && chrome.set->is_graded(own().name) &&
+             own().has_fixed_question()) {
     const classroom::SubmittedWork* stored = work_.find(own().name);
     const bool has_failed = stored != nullptr && stored->revision == own().revision &&
                             classroom::fails_at_first(own(), *stored);

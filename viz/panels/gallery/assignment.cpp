@@ -24,8 +24,9 @@ Tasks tasks_of(const Chrome& chrome) {
   return tasks;
 }
 
-// The line of a task with rounds begins with the student's progress.
+// The line of a task with rounds begins with the student's progress, and that of practice says so.
 ScenarioInfo with_progress(ScenarioInfo info, const Chrome& chrome) {
+  if (chrome.set->is_practice(info.name)) info.line.insert(0, "Practice, no point. ");
   const auto found = chrome.rounds.find(info.name);
   if (found == chrome.rounds.end()) return info;
   const RoundProgress& progress = found->second;

@@ -11,7 +11,18 @@ namespace {
 
 float row_height(const Ui& ui) { return ui.narrow() ? kTouchTarget : 32; }
 
-// Warns if students will have nothing to submit, and offers points for turns if a chosen chapter has any.
+void draw_practice_note(const Chrome& chrome, const TaskSet& set, Ui& ui, Rect row) {
+  const bool has_points = chrome.has_points(set);
+  const Pen pen = ui.semibold(type::kSmall, has_points ? ui.theme().muted : ui.theme().warning);
+  std::string note = has_points ? "" : "Nothing to submit. ";
+  note += std::to_string(set.practice.size()) +
+          (set.practice.size() == 1 ? " exercise is practice" : " exercises are practice");
+  note += ui.narrow() ? "." : ", because the answer is the same for all students.";
+  draw_text(ui.list(), pen, {row.x, row.center().y}, fitted(pen, note, row.w - 8));
+  ui.region(has_points ? "set.practice" : "set.warning", row);
+}
+
+// Warns if students will have nothing to submit, says which exercises are practice, and offers points for turns if a chosen chapter has any.
 void draw_points_row(const Chrome& chrome, TaskSet& set, Ui& ui, Rect row) {
   const bool has_turns =
       std::any_of(chrome.scenarios.begin(), chrome.scenarios.end(),
@@ -21,6 +32,7 @@ void draw_points_row(const Chrome& chrome, TaskSet& set, Ui& ui, Rect row) {
                              {"set.turns", set.counts_turns ? "Turns earn points" : "Turns are practice",
                               text::kTurnsTip, "", Icon::None, Button::Style::Plain}))
     set.counts_turns = !set.counts_turns;
+  if (!set.practice.empty()) return draw_practice_note(chrome, set, ui, row);
   if (set.names.empty() || chrome.has_points(set)) return;
   const Pen pen = ui.semibold(type::kSmall, ui.theme().warning);
   const char* warning =
@@ -55,7 +67,7 @@ void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& co
   };
   if (press("set.copy", "Copy link", "", Button::Style::Primary, count > 0 && chrome.can_share))
     commands.steer(cmd::ShareAssignment{});
-  if (press("set.clear", "Clear", "", Button::Style::Plain, count > 0)) making = {true, {}};
+  if (press("set.clear", "Clear", "", Button::Style::Plain, count > 0)) making = {true};
   if (press("set.leave", "Back", "Back to the gallery.", Button::Style::Ghost, true)) making.on = false;
   if (ui.narrow()) area.cut_bottom(4);
   const char* counting = making.set.counts_first ? "First answer counts" : "Retries count";

@@ -36,10 +36,11 @@ struct WorkCount {
 WorkCount tally_of(const Chrome& chrome) {
   WorkCount tally;
   for (const std::string& name : chrome.tried)
-    tally.has_work = tally.has_work || !chrome.set || chrome.set->place(name) > 0;
+    tally.has_work = tally.has_work || !chrome.set || chrome.set->is_graded(name);
   for (const std::string& name : chrome.set ? chrome.set->names : chrome.done) {
     const ScenarioInfo* exercise = find_exercise(chrome, name);
-    if (exercise == nullptr && chrome.set) continue;  // a lesson
+    if (chrome.set && (exercise == nullptr || chrome.set->is_practice(name)))
+      continue;  // it earns no point
     std::string& list = chrome.is_late(name)   ? tally.late
                         : chrome.is_done(name) ? tally.solved
                                                : tally.open;
@@ -47,7 +48,7 @@ WorkCount tally_of(const Chrome& chrome) {
     list += (list.empty() ? "" : ", ") + (exercise == nullptr ? name : exercise->title);
   }
   for (const auto& [task, progress] : chrome.rounds) {
-    if (!chrome.set || chrome.set->place(task) == 0 || !chrome.has_points(*chrome.set)) continue;
+    if (!chrome.set || !chrome.set->is_graded(task) || !chrome.has_points(*chrome.set)) continue;
     tally.has_work = tally.has_work || progress.has_work;
     if (!chrome.set->counts_turns) continue;
     tally.turns += progress.turns;
