@@ -65,6 +65,41 @@ test('an exercise is done, handed in and graded', async ({ open, picture }) => {
   await teacher.until('the submission', ({ view }) => JSON.stringify(view.card ?? '').includes('ada@example.org'));
 });
 
+test('two tabs share one student, and an idle one shows what the other has won', async ({ context, lab, origin }) => {
+  const device = await context({ reducedMotion: 'reduce', viewport: { width: 900, height: 600 } });
+  const assignment = 'set=chapter%3Ainvent_raft+four_servers&title=Week+3&turns=points';
+  const enterId = async (/** @type {import('./lab.mjs').Lab} */ tab, /** @type {string} */ id) => {
+    await tab.click('gallery.student');
+    await tab.click('hand_in.student');
+    await tab.page.keyboard.type(id);
+    await tab.click('hand_in.me');
+    await tab.place('hand_in.file');
+  };
+  const shows = (/** @type {import('./lab.mjs').Lab} */ tab, /** @type {string} */ words) =>
+    tab.page.getByRole('dialog').getByText(words).waitFor({ state: 'attached' });
+
+  // The first tab has no ID, and is one move from winning the first turn.
+  const first = await lab(device, origin, `?lesson=chapter%3Ainvent_raft&${assignment}&moves=crash.S1`);
+  await first.place('card.move');
+  const second = await lab(device, origin, `?${assignment}`);
+  await enterId(second, 'cy');
+  await first.until('it follows without any input', ({ view }) => view.card.verdict.includes('You play as cy'));
+  await second.settled();
+
+  await first.click('card.move');
+  await first.click('card.move.restart.S1');
+  await shows(second, 'Turns won without Show me: 1 of 10');
+  const coming = second.page.waitForEvent('download');
+  await second.click('hand_in.file');
+  const { student, turns } = JSON.parse(readFileSync(await (await coming).path(), 'utf8'));
+  assert.deepEqual([student, turns.length], ['cy', 1]);
+
+  await second.click('hand_in.close');
+  await enterId(second, 'dee');
+  await shows(second, 'Turns won without Show me: 0 of 10');
+  await first.until('the round begins again', ({ view }) => view.notice?.includes('changed to dee'));
+});
+
 test('a teacher\'s set is one link, and is there again after a reload', async ({ open, picture }) => {
   const teacher = await open('?scenario=first_election&v=8&t=600000&paused');
   await teacher.press('g');
@@ -76,7 +111,7 @@ test('a teacher\'s set is one link, and is there again after a reload', async ({
   await teacher.page.keyboard.type('Week 3');
   await picture(teacher, 'page-making-set');
   await teacher.click('set.copy');
-  const link = '?set=elections+votes_in_figure_7&title=Week+3';
+  const link = '?set=elections+votes_in_figure_7&title=Week+3&count=first';
   await teacher.page.waitForURL(`**/${link}`);
   await teacher.page.waitForSelector('#share-why >> text=It works only on this computer');
   await sheet(teacher, 'the assignment').waitFor();

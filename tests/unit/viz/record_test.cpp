@@ -3,12 +3,14 @@
 #include <array>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "asker.h"
 #include "base/prng.h"
 #include "base/text.h"
+#include "classroom/catalog/course.h"
 #include "student.h"
 #include "support/seeds.h"
 
@@ -66,93 +68,403 @@ struct ModelTurn {
   bool is_forfeited = false;
 };
 
-// Two tabs of one device.
-class RandomClass {
+struct ClassStep {
+  enum class Kind : std::uint8_t { Reload, SignOut, SignIn, Open, OpenFriendsWin, ShowMe, Win };
+  Kind kind = Kind::Reload;
+  std::size_t tab = 0;
+  std::size_t round = 0;
+  bool is_graded = false;
+  std::string student{};
+};
+
+std::string describe(const std::vector<ClassStep>& steps) {
+  constexpr std::array kNames{"reload",  "sign out", "sign in", "open", "open a friend's win",
+                              "Show me", "win"};
+  std::string text;
+  for (const ClassStep& step : steps) {
+    text += base::text("\n  tab ", step.tab, ": ", kNames.at(static_cast<std::size_t>(step.kind)));
+    if (step.kind == ClassStep::Kind::SignIn) text += " as " + step.student;
+    if (step.kind > ClassStep::Kind::SignIn)
+      text += base::text(" (round ", step.round + 1, step.is_graded ? ", graded)" : ")");
+  }
+  return text;
+}
+
+std::vector<ClassStep> random_steps(std::uint64_t seed) {
+  using Kind = ClassStep::Kind;
+  constexpr std::array kKinds{Kind::Reload, Kind::SignOut,        Kind::SignIn, Kind::SignIn, Kind::Open,
+                              Kind::Open,   Kind::OpenFriendsWin, Kind::ShowMe, Kind::Win,    Kind::Win};
+  base::Prng prng(seed);
+  std::vector<ClassStep> steps(25);
+  for (ClassStep& step : steps) {
+    step = {kKinds.at(prng.below(kKinds.size())), prng.below(2), prng.below(3), prng.below(3) > 0,
+            prng.below(2) == 0 ? "ada" : "ben"};
+  }
+  return steps;
+}
+
+// The first difference from the model of each kind. Empty if there is none.
+struct ClassFaults {
+  std::string on_screen;
+  std::string in_grades;
+};
+
+// Two tabs of one device, which stay open while the other one changes the student or the record. The model has one
+// student at a time: the one who has last entered an ID in any tab.
+class TwoTabs {
  public:
-  explicit RandomClass(std::uint64_t seed) : prng_(seed) {
-    device_.store["student"] = "ada";
-    for (std::size_t tab = 0; tab < tabs_.size(); ++tab) reload(tab);
-  }
-
-  void step() {
-    const std::size_t tab = prng_.below(2);
-    tabs_.at(tab)->take_over();
-    const std::uint32_t choice = prng_.below(8);
-    if (choice == 0) return reload(tab);
-    if (choice == 1) {
-      press(*tabs_.at(tab), cmd::SwitchStudent{});
-      press(*tabs_.at(tab), cmd::SetStudent{kStudents.at(prng_.below(2))});
-      return tabs_.at(tab)->key(ImGuiKey_Escape);
-    }
-    visit_turn(*tabs_.at(tab), prng_.below(3), prng_.below(3) > 0, choice);
-  }
-
-  void check_grades() {
-    for (const char* id : kStudents) {
-      device_.store["student"] = id;
-      reload(0);
-      std::size_t promised = 0;
-      for (const auto& [round, turn] : model_[id]) promised += turn.has_point ? 1 : 0;
-      EXPECT(points_in_grading(device_, *tabs_[0]) == promised);
-      EXPECT(tabs_[0]->app().workbench().chrome().rounds.at(classroom::kStoryTask).own_attacks == promised);
-    }
+  static ClassFaults faults_of(const std::vector<ClassStep>& steps) {
+    TwoTabs tabs;
+    for (const ClassStep& step : steps) tabs.take(step);
+    tabs.check_grades();
+    return tabs.faults_;
   }
 
  private:
-  static constexpr std::array kStudents{"ada", "ben"};
+  struct Tab {
+    std::unique_ptr<Asker> screen;
+    std::optional<ClassStep> turn;  // that is open, and awaits its first move
+  };
 
-  void reload(std::size_t tab) {
-    if (tabs_.at(tab)) tabs_.at(tab)->take_over();
-    tabs_.at(tab).reset();
-    tabs_.at(tab) =
+  TwoTabs() {
+    for (Tab& tab : tabs_) reload(tab);
+  }
+
+  void reload(Tab& tab) {
+    if (tab.screen) tab.screen->take_over();
+    tab = {};
+    tab.screen =
         std::make_unique<Asker>("?scenario=first_election&paused", Vec2{1280, 800}, device_.host());
   }
 
-  void visit_turn(Asker& student, std::size_t number, bool is_graded, std::uint32_t choice) {
-    const classroom::AssignedRound& round = rounds_.at(number);
-    const lab::Moves& solution = solution_of(round);
-    const std::string id = student.app().workbench().chrome().student;
-    ModelTurn& turn = model_[id][round.name];
-    const auto before = records_in(device_);
-    const bool is_friends = choice == 2;
-    student.go(link_to_turn(round, is_graded, is_friends ? solution : lab::Moves()));
-    REQUIRE(records_in(device_) == before);
-    if (is_friends) {
-      press(student, cmd::CardButton::Back);
-      if (solution.size() > 1) play(student, {solution.back()});
-      return;
-    }
-    const std::string said = student.card().verdict;
-    if (is_graded) {
-      EXPECT(said.find("You play as " + id) != std::string::npos);
-      EXPECT_MESSAGE(said.ends_with(turn.has_point      ? "this turn's point."
-                                    : turn.is_forfeited ? "earns no point."
-                                                        : "not after Show me."),
-                     said);
-    }
-    if (choice <= 4) {
-      press(student, cmd::CardButton::ShowMe);
-      turn.is_forfeited = turn.is_forfeited || said.ends_with("not after Show me.");
-    } else if (choice <= 6) {
-      play(student, solution);
+  void take(const ClassStep& step) {
+    using Kind = ClassStep::Kind;
+    Tab& tab = tabs_.at(step.tab);
+    return_to(tab);
+    if (step.kind == Kind::Reload) return reload(tab);
+    if (step.kind == Kind::SignOut) return switch_student(tab, "");
+    if (step.kind == Kind::SignIn) return switch_student(tab, step.student);
+    if (!tab.turn || step.kind == Kind::Open || step.kind == Kind::OpenFriendsWin) open(tab, step);
+    if (step.kind != Kind::ShowMe && step.kind != Kind::Win) return;
+    const ClassStep opened = *std::exchange(tab.turn, std::nullopt);
+    ModelTurn& turn = model_[student_].at(opened.round);
+    if (step.kind == Kind::ShowMe) {
+      press(*tab.screen, cmd::CardButton::ShowMe);
+      turn.is_forfeited = turn.is_forfeited || (opened.is_graded && !turn.has_point);
+    } else {
+      play(*tab.screen, solution_of(rounds_.at(opened.round)));
       turn.has_point = turn.has_point || !turn.is_forfeited;
     }
   }
 
-  base::Prng prng_;
+  void switch_student(Tab& tab, const std::string& id) {
+    press(*tab.screen, cmd::SwitchStudent{});
+    if (!id.empty()) press(*tab.screen, cmd::SetStudent{id});
+    tab.screen->key(ImGuiKey_Escape);
+    student_ = id;
+    for (std::size_t round = 0; round < kRounds && !id.empty(); ++round) {
+      const ModelTurn anonymous = std::exchange(model_[""].at(round), {});
+      ModelTurn& turn = model_[id].at(round);
+      turn.has_point = turn.has_point || (anonymous.has_point && !turn.is_forfeited);
+      turn.is_forfeited = turn.is_forfeited || anonymous.is_forfeited;
+    }
+  }
+
+  void open(Tab& tab, const ClassStep& step) {
+    const lab::Moves& solution = solution_of(rounds_.at(step.round));
+    const bool is_friends = step.kind == ClassStep::Kind::OpenFriendsWin;
+    const auto before = records_in(device_);
+    tab.screen->go(
+        link_to_turn(rounds_.at(step.round), step.is_graded, is_friends ? solution : lab::Moves()));
+    REQUIRE(records_in(device_) == before);
+    tab.turn = is_friends ? std::nullopt : std::optional(step);
+    if (!is_friends) return check_screen(tab);
+    press(*tab.screen, cmd::CardButton::Back);
+    if (solution.size() > 1) play(*tab.screen, {solution.back()});
+  }
+
+  void return_to(Tab& tab) {
+    tab.screen->take_over();
+    tab.screen->draw(2);
+    // A round begins again for the next student.
+    if (!tab.screen->app().workbench().selection().guide.moves) tab.turn.reset();
+    check_screen(tab);
+  }
+
+  void check_screen(Tab& tab) {
+    const auto expect = [&](bool holds, const std::string& otherwise) {
+      if (!holds && faults_.on_screen.empty()) faults_.on_screen = otherwise;
+    };
+    const Chrome& chrome = tab.screen->app().workbench().chrome();
+    expect(chrome.student == student_, base::text("a tab shows \"", chrome.student, "\" for ", student_));
+    if (const auto story = chrome.rounds.find(classroom::kStoryTask); story != chrome.rounds.end()) {
+      expect(story->second.own_attacks == points_of(student_),
+             base::text("a tab shows ", story->second.own_attacks, " points, not ", points_of(student_)));
+    }
+    if (!tab.turn || !tab.turn->is_graded) return;
+    const ModelTurn& turn = model_[student_].at(tab.turn->round);
+    const std::string& said = tab.screen->card().verdict;
+    expect(student_.empty() ? !said.contains("You play as") : said.contains("You play as " + student_),
+           said);
+    expect(said.ends_with(turn.has_point      ? "this turn's point."
+                          : turn.is_forfeited ? "earns no point."
+                                              : "not after Show me."),
+           said);
+  }
+
+  std::size_t points_of(const std::string& id) {
+    return static_cast<std::size_t>(std::count_if(model_[id].begin(), model_[id].end(),
+                                                  [](const ModelTurn& turn) { return turn.has_point; }));
+  }
+
+  // The last student has done nothing.
+  void check_grades() {
+    return_to(tabs_[1]);
+    for (const std::string id : {"ada", "ben", "dee"}) {
+      return_to(tabs_[0]);
+      switch_student(tabs_[0], id);
+      tabs_[0].turn.reset();
+      const std::size_t points = points_in_grading(device_, *tabs_[0].screen);
+      tabs_[0].screen->key(ImGuiKey_Escape);
+      if (points != points_of(id))
+        faults_.in_grades += base::text(id, " gets ", points, " points, not ", points_of(id), ". ");
+    }
+  }
+
+  static constexpr std::size_t kRounds = 3;
   StudentDevice device_;
   std::vector<classroom::AssignedRound> rounds_ = classroom::turns_of(classroom::kStoryTask);
-  std::array<std::unique_ptr<Asker>, 2> tabs_;
-  std::map<std::string, std::map<std::string, ModelTurn>> model_;  // by student and round
+  std::array<Tab, 2> tabs_;
+  std::string student_;
+  std::map<std::string, std::array<ModelTurn, kRounds>> model_;  // by student
+  ClassFaults faults_;
 };
 
+// Leaves out each step that the fault does not need.
+std::string shrunken(std::vector<ClassStep> steps, std::string ClassFaults::*fault) {
+  for (std::size_t at = steps.size(); at-- > 0;) {
+    std::vector<ClassStep> fewer = steps;
+    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
+    if (!(TwoTabs::faults_of(fewer).*fault).empty()) steps = std::move(fewer);
+  }
+  return TwoTabs::faults_of(steps).*fault + describe(steps);
+}
+
+const Chrome& chrome_of(Screen& screen) { return screen.app().workbench().chrome(); }
+
+void switch_to(Screen& tab) {
+  tab.take_over();
+  tab.draw(2);
+}
+
+void choose_answer(Asker& student, const std::string& says) {
+  const std::vector<Card::Choice> choices = student.card().choices;
+  for (std::size_t i = 0; i < choices.size(); ++i) {
+    if (choices[i].says == says) press(student, cmd::ChooseAnswer{i});
+  }
+}
+
+// Ada has read a lesson, won a turn, and solved `count` exercises: "quiz_0", "quiz_1" and so on.
+StudentRecord record_with(std::size_t count) {
+  const classroom::AssignedRound round = classroom::turns_of(classroom::kStoryTask).front();
+  StudentRecord record{{}, {}, {"elections"}, {{"answer:" + round.name, solution_of(round)}}};
+  for (std::size_t i = 0; i < count; ++i) {
+    record.solved.push_back(base::text("quiz_", i));
+    record.exercises.push_back({record.solved.back(), i, {"Yes", std::nullopt}, 1, 9, "Yes"});
+  }
+  return record;
+}
+
 TEST_SUITE("the student's record") {
-  TEST_CASE("with random students, tabs, links and reloads, the grade is what the screen has said") {
+  TEST_CASE(
+      "with random students, open tabs, links and reloads, every tab and the grades follow the model") {
     for (std::uint64_t seed = 1; seed <= test::sized(2, 6, 200); ++seed) {
       CAPTURE(seed);
-      RandomClass course(seed);
-      for (int step = 0; step < 25; ++step) course.step();
-      course.check_grades();
+      const std::vector<ClassStep> steps = random_steps(seed);
+      const ClassFaults faults = TwoTabs::faults_of(steps);
+      if (!faults.in_grades.empty()) FAIL(shrunken(steps, &ClassFaults::in_grades));
+      if (!faults.on_screen.empty()) DOCTEST_FAIL_CHECK(shrunken(steps, &ClassFaults::on_screen));
+    }
+  }
+
+  TEST_CASE("an open exercise follows another tab's student, and learns of a wrong first answer there") {
+    const std::string link = "?exercise=four_servers&set=four_servers&count=first";
+    StudentDevice device;
+    device.store["student"] = "ada";
+    Asker idle(link, {1280, 800}, device.host());
+    Asker busy(link, {1280, 800}, device.host());
+    press(busy, cmd::SetStudent{"ben"});
+    switch_to(idle);
+    EXPECT((idle.card().whose == "ben" && idle.app().notice().contains("ben")));
+    const classroom::Exercise own =
+        classroom::exercise_for(*classroom::find_exercise("four_servers"), "ben");
+    EXPECT(idle.frame().scenario_title == own.scenario.title);
+    switch_to(busy);
+    choose_answer(busy, own.answers.at(classroom::is_right(own, own.answers[0]) ? 1 : 0).says);
+    switch_to(idle);
+    EXPECT(idle.card().text.front().phrases.front().text.starts_with("Your first answer was wrong"));
+    EXPECT(chrome_of(idle).is_late("four_servers"));
+    busy.take_over();
+  }
+
+  TEST_CASE("what is read in the chapters' own pages counts for the student who was there") {
+    StudentDevice device;
+    device.store["student"] = "ada";
+    Asker tab("?gallery", {1280, 800}, device.host());
+    device.store["lessons"] = "answer:roles";
+    press(tab, cmd::SwitchStudent{});
+    press(tab, cmd::SetStudent{"dee"});
+    EXPECT_FALSE(chrome_of(tab).is_done("answer:roles"));
+    press(tab, cmd::SetStudent{"ada"});
+    EXPECT(chrome_of(tab).is_done("answer:roles"));
+  }
+
+  TEST_CASE("a tab whose write has failed neither hides nor overwrites what another tab stores") {
+    const std::vector<classroom::AssignedRound> rounds = classroom::turns_of(classroom::kStoryTask);
+    StudentDevice device;
+    device.store["student"] = "ada";
+    bool is_full = true;
+    Host host = device.host();
+    host.keep = [&](const std::string& name, const std::string& text) {
+      if (!is_full) device.store[name] = text;
+    };
+    Asker first(link_to_turn(rounds[0], true), {1280, 800}, host);
+    play(first, solution_of(rounds[0]));
+    is_full = false;
+    {
+      Asker second(link_to_turn(rounds[1], true), {1280, 800}, host);
+      play(second, solution_of(rounds[1]));
+    }
+    switch_to(first);
+    first.go(link_to_turn(rounds[2], true));
+    play(first, solution_of(rounds[2]));
+    EXPECT(read_record(device.store["record of ada"])->turns.size() == 3);
+  }
+
+  TEST_CASE("a record of any size is read whole, and what is submitted from it too") {
+    struct Size {
+      std::size_t exercises, answer_bytes, name_bytes;
+      std::uint32_t seconds;
+      bool fits_in_file;
+    };
+    for (const Size size : {Size{101, 3, 0, 9, true},
+                            {2, 9600, 0, 9, true},
+                            {2, 3, 240, 9, true},
+                            {2, 3, 0, 2'000'000, true},
+                            {1200, 3, 0, 9, false},
+                            {90, 9600, 0, 9, false}}) {
+      INFO(size.exercises, " exercises, answers of ", size.answer_bytes, ", ", size.seconds, " s");
+      StudentRecord record = record_with(size.exercises);
+      for (classroom::SubmittedWork& one : record.exercises) {
+        one.work.answer = one.first_answer = std::string(size.answer_bytes, 'x');
+        one.seconds = size.seconds;
+      }
+      record.exercises.back().exercise.append(size.name_bytes, 'y');
+      StudentDevice device;
+      device.store = {{"student", "ada"}, {"record of ada", to_text(record)}};
+      Asker student("?gallery", {1280, 800}, device.host());
+      EXPECT(
+          (chrome_of(student).tried.size() == size.exercises && chrome_of(student).is_done("elections")));
+      EXPECT(student.app().notice().empty());
+      press(student, cmd::Submit{});
+      const auto read = classroom::read_submission("file", device.file);
+      EXPECT((size.fits_in_file ? read && read->exercises.size() == size.exercises
+                                : device.file.empty() && student.app().notice().contains("too large")));
+    }
+  }
+
+  TEST_CASE("no number of turns pushes a point out of the record") {
+    StudentRecord record = record_with(0);
+    const classroom::SubmittedTurn first = record.turns.front();
+    for (std::size_t i = 0; i < classroom::kMaxSubmittedTurns; ++i)
+      apply(event::ChoseRepair{base::text("week/", i), "Wait"}, {}, record);
+    EXPECT(read_record(to_text(record))->has_point(first.round));
+  }
+
+  TEST_CASE("a bad item costs only that item, with a notice, and outlasts the next write") {
+    const classroom::AssignedRound round = classroom::turns_of(classroom::kStoryTask).at(1);
+    const std::string name = R"("exercise": "quiz_1")";
+    StudentDevice device;
+    std::vector<std::string> damaged;
+    for (const std::string& instead :
+         {name + R"(, "of_a_later_release": 1)", name + R"(, "round": -1)",
+          std::string(R"("exercise": "quiz_1)"), name + R"(, "recording": {})"}) {
+      CAPTURE(instead);
+      std::string& text = damaged.emplace_back(to_text(record_with(3)));
+      text.replace(text.find(name), name.size(), instead);
+      device.store["student"] = "ada";
+      device.store["record of ada"] = text;
+      Asker student('?' + kGraded, {1280, 800}, device.host());
+      EXPECT_MESSAGE(student.app().notice().contains("quiz_1"), student.app().notice());
+      EXPECT(chrome_of(student).done == std::vector<std::string>{"quiz_0", "quiz_2"});
+      EXPECT(chrome_of(student).is_done("elections"));
+      student.go(link_to_turn(round, true));
+      play(student, solution_of(round));
+      EXPECT(points_in_grading(device, student) == 2);
+    }
+    for (const std::string& text : damaged) {
+      EXPECT(std::count_if(device.store.begin(), device.store.end(),
+                           [&](const auto& stored) { return stored.second == text; }) == 1);
+    }
+  }
+
+  TEST_CASE("a large record that release 11 has set aside comes back, with what was done since") {
+    for (const bool has_worked_since : {true, false}) {
+      const std::string large = to_text(record_with(101));
+      StudentDevice device;
+      device.store = {
+          {"student", "ada"},
+          {"unreadable record of ada", large},
+          {"record of ada", has_worked_since ? to_text(StudentRecord{{}, {}, {"reads"}, {}}) : large}};
+      Asker student("?gallery", {1280, 800}, device.host());
+      REQUIRE(chrome_of(student).done.size() == 101);
+      EXPECT(chrome_of(student).is_done("reads") == has_worked_since);
+      EXPECT(device.submission(student).exercises.front().attempts == 1);
+    }
+  }
+
+  TEST_CASE("an ID that no submission could hold is refused when it is entered") {
+    StudentDevice device;
+    Asker student("?gallery", {1280, 800}, device.host());
+    press(student, cmd::SetStudent{std::string(201, 'a')});
+    EXPECT((chrome_of(student).student.empty() && student.app().notice().contains("at most 200")));
+  }
+
+  TEST_CASE("the reader's own moves on the board win by a switch after a reload, but nobody else's do") {
+    const lab::Puzzle& board = *classroom::find_answer("invent-attack").answer->run->puzzle;
+    const lab::Moves moves = lab::moves_in_link("isolate.S3-put.S1-heal.S3-timeout.S3").value();
+    const auto broken_rules = [&](StudentDevice& device, const std::string& address) {
+      Asker reloaded(address, {1280, 800}, device.host());
+      for (std::size_t i = 0; i < board.switches.size(); ++i) {
+        reloaded.go(address);
+        press(reloaded, cmd::ChooseAnswer{i});
+      }
+      return std::count_if(board.switches.begin(), board.switches.end(), [&](const lab::BoardSwitch& rule) {
+        return chrome_of(reloaded).is_done(classroom::key_of_broken_rule(rule));
+      });
+    };
+    for (const std::string variation : {"as it is", "undo", "another tab", "an ID", "the next student"}) {
+      CAPTURE(variation);
+      StudentDevice device;
+      if (variation != "an ID") device.store["student"] = "ada";
+      std::string address;
+      {
+        Asker reader("?answer=invent-attack&moves=", {1280, 800}, device.host());
+        play(reader, moves);
+        if (variation == "undo") {
+          play(reader, lab::moves_in_link("crash.S2").value());
+          press(reader, cmd::CardButton::Back);
+        }
+        address = reader.app().link_to_task(false);
+        if (variation == "another tab") {
+          reader.go("?answer=invent-attack&moves=");
+          play(reader, lab::moves_in_link("crash.S2").value());
+        }
+        if (variation == "an ID" || variation == "the next student") press(reader, cmd::SetStudent{"ben"});
+      }
+      EXPECT((broken_rules(device, address) > 0) == (variation != "the next student"));
+      StudentDevice friends;
+      if (variation == "as it is") EXPECT(broken_rules(friends, address) == 0);
     }
   }
 
@@ -288,12 +600,8 @@ TEST_SUITE("the student's record") {
       StudentDevice device;
       device.store["student"] = "ada";
       Asker student("?exercise=" + own.name + "&set=" + own.name, {1280, 800}, device.host());
-      for (const std::string& says : {own.samples.front().answer, own.samples.front().reason}) {
-        const std::vector<Card::Choice> choices = student.card().choices;
-        for (std::size_t i = 0; i < choices.size(); ++i) {
-          if (choices[i].says == says) press(student, cmd::ChooseAnswer{i});
-        }
-      }
+      for (const std::string& says : {own.samples.front().answer, own.samples.front().reason})
+        choose_answer(student, says);
       EXPECT_MESSAGE(student.app().workbench().chrome().is_done(own.name), own.name);
       EXPECT(device.grades(student, "?set=" + own.name).grades.at(0).solved);
     }

@@ -110,6 +110,8 @@ class Activity : public FrameFilter {
   virtual void restore(const lab::KeptSession& /*session*/) {}
   // `is_another`: what is on the screen is the work of the student before.
   virtual void student_changed(bool /*is_another*/) {}
+  // Another tab or window has changed the student's record.
+  virtual void record_changed() {}
   // Lessons and answers: the index of the present step, and a quick way forward to another one.
   virtual std::size_t step() const { return 0; }
   virtual void skip_to(std::size_t /*step*/) {}

@@ -60,6 +60,8 @@ lab::Resumable<> AnswerActivity::open_first_run() {
   classroom::NearestAnswer nearest = co_await Opening(std::move(*opening_));
   if (!nearest.played) co_return fail(nearest.played.error().message);
   const Arrival arrival = nearest.played->position.step ? Arrival::AtOnce : Arrival::Plays;
+  has_moved_ = nearest.played->is_open_board() &&
+               work_.are_own_moves(nearest.played->position.moves.value_or(lab::Moves()));
   co_await open_run(std::move(*nearest.played), arrival);
   bench().notices().report(nearest.mistake);
 }

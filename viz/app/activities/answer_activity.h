@@ -46,6 +46,7 @@ class AnswerActivity final : public StepPlayer {
   void start_over() override;
   void give_up() override;
   void student_changed(bool is_another) override;
+  void record_changed() override { student_changed(false); }
   void show_solution() override;
   bool takes_command(const sim::Command& command) override;
   void too_long(const std::string& refusal) override;

@@ -165,6 +165,7 @@ void AnswerActivity::student_changed(bool is_another) {
   if (!is_another) return show_step();
   cleared_.reset();
   hints_seen_ = 0;
+  has_moved_ = false;
   go(classroom::AnswerPosition{spec().usual}, Arrival::AtOnce);
 }
 
@@ -295,6 +296,7 @@ bool AnswerActivity::takes_command(const sim::Command& command) {
       return true;
     }
     has_moved_ = true;
+    if (is_open_board() && position().solver != Solver::ShowMe) work_.note_own_moves(moves);
     go_to_moves(position(), moves, moves.size() - 1);
   } else {
     bench().say(awaits_move ? "That is no move in this turn. Click a server to see its moves."

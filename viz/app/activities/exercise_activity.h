@@ -51,6 +51,7 @@ class ExerciseActivity : public FreePlay {
   }
   void restore(const lab::KeptSession& session) override;
   void student_changed(bool is_another) override;
+  void record_changed() override { show(); }
   // Restores the student's answer to an exercise that they have solved before.
   void show_solved();
   bool allows_edits() const override { return false; }

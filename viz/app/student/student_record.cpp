@@ -24,7 +24,6 @@ classroom::SubmittedTurn& turn_to_change(const std::string& round, StudentRecord
   std::vector<classroom::SubmittedTurn>& turns = record.turns;
   if (const classroom::SubmittedTurn* known = record.turn_in(round))
     return turns[static_cast<std::size_t>(known - turns.data())];
-  if (turns.size() == classroom::kMaxSubmittedTurns) turns.erase(turns.begin());
   return turns.emplace_back(classroom::SubmittedTurn{round});
 }
 
@@ -62,6 +61,17 @@ void take_over(const StudentRecord& other, const ImportedTasks& imported, Studen
       apply(event::ChoseRepair{turn.round, turn.first_repair}, imported, record);
   }
   for (const std::string& key : other.finished) add_name(key, record.finished);
+}
+
+void give_away(const StudentRecord& given, const ImportedTasks& imported, StudentRecord& record) {
+  for (const classroom::SubmittedWork& work : given.exercises) {
+    std::erase_if(record.exercises,
+                  [&](const classroom::SubmittedWork& one) { return one.exercise == work.exercise; });
+    std::erase(record.solved, listed_name(imported, work.exercise));
+  }
+  std::erase_if(record.turns,
+                [&](const classroom::SubmittedTurn& one) { return given.turn_in(one.round) != nullptr; });
+  std::erase_if(record.finished, [&](const std::string& key) { return given.has_finished(key); });
 }
 
 }  // namespace
@@ -105,7 +115,8 @@ void apply(const StudentEvent& event, const ImportedTasks& imported, StudentReco
         std::string& first = turn_to_change(choice.round, record).first_repair;
         if (first.empty()) first = choice.option;
       },
-      [&](const event::TookOver& other) { take_over(other.work, imported, record); });
+      [&](const event::TookOver& other) { take_over(other.work, imported, record); },
+      [&](const event::GaveAway& given) { give_away(given.work, imported, record); });
 }
 
 std::string to_text(const StudentRecord& record) {
@@ -117,7 +128,7 @@ std::string to_text(const StudentRecord& record) {
   return text + '\n' + classroom::to_json({"stored", record.exercises, std::nullopt, record.turns});
 }
 
-base::Result<StudentRecord> read_record(std::string_view text) {
+base::Result<StudentRecord> read_record(std::string_view text, std::vector<std::string>* lost) {
   const auto take_line = [&] {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
@@ -127,10 +138,18 @@ base::Result<StudentRecord> read_record(std::string_view text) {
   StudentRecord record;
   record.finished = base::words_in(take_line());
   record.solved = base::words_in(take_line());
-  auto work = classroom::read_submission("record", text);
-  if (!work) return work.error();
-  record.exercises = std::move(work->exercises);
-  record.turns = std::move(work->turns);
+  classroom::RecoveredWork recovered = classroom::recover_work(text);
+  record.exercises = std::move(recovered.work.exercises);
+  record.turns = std::move(recovered.work.turns);
+  if (recovered.lost.empty()) return record;
+  // An exercise whose solution is lost must not look solved, because it cannot be submitted.
+  std::erase_if(record.solved, [&](const std::string& name) {
+    return std::none_of(record.exercises.begin(), record.exercises.end(),
+                        [&](const classroom::SubmittedWork& one) {
+                          return classroom::present_name(one.exercise) == classroom::present_name(name);
+                        });
+  });
+  if (lost != nullptr) *lost = std::move(recovered.lost);
   return record;
 }
 

@@ -55,11 +55,15 @@ struct ChoseRepair {
 struct TookOver {
   StudentRecord work;
 };
+// Another record has taken this work over.
+struct GaveAway {
+  StudentRecord work;
+};
 
 }  // namespace event
 
 using StudentEvent = std::variant<event::Attempted, event::Finished, event::Forfeited, event::WonTurn,
-                                  event::ChoseRepair, event::TookOver>;
+                                  event::ChoseRepair, event::TookOver, event::GaveAway>;
 void apply(const StudentEvent& event, const ImportedTasks& imported, StudentRecord& record);
 
 // The name under which the gallery lists the exercise of a submission. A built-in one may have been renamed since.
@@ -67,6 +71,8 @@ std::string listed_name(const ImportedTasks& imported, const std::string& exerci
 
 // The line "record 1", a line each with the words of `finished` and `solved`, and the rest as a submission.
 std::string to_text(const StudentRecord& record);
-base::Result<StudentRecord> read_record(std::string_view text);
+// Leaves out the exercises and turns that cannot be read, and adds their names to `lost`. Fails only if the text is no
+// record of this format.
+base::Result<StudentRecord> read_record(std::string_view text, std::vector<std::string>* lost = nullptr);
 
 }  // namespace raftarium::viz

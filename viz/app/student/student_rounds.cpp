@@ -17,6 +17,11 @@ std::string key_of_story_round(const lab::Answer& round) {
   return classroom::CourseItem{classroom::CourseItem::Kind::Answer, round.id}.key();
 }
 
+std::string name_of_own_moves(const std::string& student) { return "moves of " + student; }
+
+// The last dash keeps "S1" from being the beginning of "S12".
+std::string line_of_moves(const lab::Moves& moves) { return lab::to_link(moves) + '-'; }
+
 }  // namespace
 
 // Teachers' files of the same name are told apart by their text.
@@ -69,7 +74,7 @@ void StudentWork::show_rounds() {
 
 StudentWork::Stake StudentWork::stake_in(const AnswerCard& card) const {
   if (!chrome_.set || !chrome_.set->counts_turns || card.reading == nullptr ||
-      chrome_.set->place(card.reading->name) == 0 || !card.answer->run->has_choice)
+      !chrome_.set->is_graded(card.reading->name) || !card.answer->run->has_choice)
     return Stake::None;
   const std::string key = key_of(card);
   const std::vector<StoredRound>& assigned = rounds_of(card.reading->name);
@@ -117,6 +122,20 @@ std::string StudentWork::note_repair(const AnswerCard& card, const std::string& 
 void StudentWork::note_solved(const AnswerCard& card) {
   if (const std::string key = key_of(card); card.answer->run->has_choice && !key.empty())
     note_followed(key);
+}
+
+void StudentWork::note_own_moves(const lab::Moves& moves) {
+  constexpr std::size_t kMaxLines = 8;  // each open tab needs one
+  std::vector<std::string> lines = base::words_in(stored(name_of_own_moves(student_)));
+  std::string text = line_of_moves(moves);
+  std::erase_if(lines, [&](const std::string& line) { return text.starts_with(line); });
+  for (std::size_t i = 0; i < std::min(lines.size(), kMaxLines - 1); ++i) text += ' ' + lines[i];
+  if (host_.keep) host_.keep(name_of_own_moves(student_), text);
+}
+
+bool StudentWork::are_own_moves(const lab::Moves& moves) const {
+  const std::string lines = ' ' + stored(name_of_own_moves(student_)) + ' ' + stored(name_of_own_moves(""));
+  return !moves.empty() && lines.contains(' ' + line_of_moves(moves));
 }
 
 std::string StudentWork::answer_to_continue(const std::string& task) {

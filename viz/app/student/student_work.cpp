@@ -22,30 +22,49 @@ bool is_built_in_lesson(const std::string& name) {
 }  // namespace
 
 void StudentWork::load() {
-  if (host_.kept) {
-    student_ = host_.kept(kStudent);
-    chrome_.follows_path = host_.kept(kFollowsPath) == "1";
-  }
+  student_ = stored_student_ = stored(kStudent);
+  chrome_.follows_path = stored(kFollowsPath) == "1";
+  fingerprint_ = store_.fingerprint(student_);
   take_over("");
 }
 
+std::optional<std::string> StudentWork::student_entered_elsewhere() const {
+  std::string id = stored(kStudent);
+  return id == stored_student_ ? std::nullopt : std::optional(std::move(id));
+}
+
+bool StudentWork::follow_record() {
+  std::string fingerprint = store_.fingerprint(student_);
+  if (fingerprint == fingerprint_) return false;
+  fingerprint_ = std::move(fingerprint);
+  take_over("");
+  return true;
+}
+
 void StudentWork::catch_up() {
-  for_nobody_ = for_nobody_ || (host_.kept && !host_.kept(kForNobody).empty());
+  for_nobody_ = for_nobody_ || !stored(kForNobody).empty();
   record_ = store_.load(student_);
   // Release 8 stored only the name of a teacher's task. It stands for the first such file that is opened.
   for (const classroom::OwnTask& own : imported_.all()) {
-    if (is_built_in_lesson(own.name) || std::erase(record_.finished, own.name) == 0) continue;
-    apply(event::Finished{progress_key(own)}, imported_, record_);
-    store_.save(student_, record_);
+    if (is_built_in_lesson(own.name) || !record_.has_finished(own.name)) continue;
+    change_record([this, name = own.name, key = progress_key(own)](StudentRecord& record) {
+      std::erase(record.finished, name);
+      apply(event::Finished{key}, imported_, record);
+    });
   }
   show_record();
 }
 
 void StudentWork::record(const StudentEvent& event) {
-  record_ = store_.load(student_);
-  apply(event, imported_, record_);
-  store_.save(student_, record_);
+  change_record([this, event](StudentRecord& record) { apply(event, imported_, record); });
   show_record();
+}
+
+// What another tab has changed just before is still news for follow_record().
+void StudentWork::change_record(RecordStore::Change change) {
+  const bool was_current = fingerprint_ == store_.fingerprint(student_);
+  record_ = store_.change(student_, std::move(change));
+  if (was_current) fingerprint_ = store_.fingerprint(student_);
 }
 
 void StudentWork::show_record() {
@@ -61,7 +80,7 @@ void StudentWork::show_record() {
   for (const std::string& name : record_.solved) chrome_.done.push_back(listed_name(imported_, name));
   for (const classroom::SubmittedWork& one : record_.exercises) {
     const std::string& name = chrome_.tried.emplace_back(listed_name(imported_, one.exercise));
-    const bool counts_first = chrome_.set && chrome_.set->counts_first && chrome_.set->place(name) > 0;
+    const bool counts_first = chrome_.set && chrome_.set->counts_first && chrome_.set->is_graded(name);
     const classroom::OwnTask* own = imported_.find(name);
     const bool is_own = own != nullptr && !own->is_lesson;
     const auto exercise = counts_first || is_own ? exercise_of(one) : std::nullopt;
@@ -77,28 +96,31 @@ void StudentWork::show_record() {
 // work may be those of two students, and could not be parted again, so the work of an ID is then only copied.
 void StudentWork::take_over(const std::string& from) {
   if (student_.empty() || from == student_) return catch_up();
-  StudentRecord left = store_.load(from);
-  StudentRecord taken{{}, left.solved, std::exchange(left.finished, {}), std::exchange(left.turns, {})};
-  std::erase_if(left.exercises, [&](const classroom::SubmittedWork& one) {
+  StudentRecord taken = store_.load(from);
+  std::erase_if(taken.exercises, [&](const classroom::SubmittedWork& one) {
     const auto exercise = exercise_of(one);
-    if (!exercise || !classroom::is_same_for_all(*exercise)) return false;
-    taken.exercises.push_back(one);
-    std::erase(left.solved, listed_name(imported_, one.exercise));
-    return true;
+    return !exercise || !classroom::is_same_for_all(*exercise);
   });
   if (taken.is_empty()) return catch_up();
   const bool is_moved = from.empty() || store_.load(student_).is_empty();
-  record(event::TookOver{std::move(taken)});
-  if (is_moved) store_.save(from, left);
+  record(event::TookOver{taken});
+  if (!is_moved) return;
+  store_.change(from,
+                [this, taken](StudentRecord& left) { apply(event::GaveAway{taken}, imported_, left); });
+  catch_up();  // a full store may have room for the work now
 }
 
-void StudentWork::set_student(const std::string& id) {
+void StudentWork::set_student(const std::string& id, Entered where) {
   const std::string before = std::exchange(student_, classroom::normal_id(id));
-  const bool is_replaced = !student_.empty() && student_ != before && !record_.is_empty();
+  const bool is_replaced =
+      where == Entered::Here && !student_.empty() && student_ != before && !record_.is_empty();
   chrome_.replaced_student = is_replaced ? before : "";
-  if (host_.keep) host_.keep(kStudent, student_);
   practice_.clear();
+  fingerprint_ = store_.fingerprint(student_);
   take_over("");
+  // Only now, or another window could follow and take over the same work.
+  if (host_.keep && where == Entered::Here) host_.keep(kStudent, student_);
+  stored_student_ = where == Entered::Here ? stored(kStudent) : id;
 }
 
 void StudentWork::take_over_from_replaced() { take_over(std::exchange(chrome_.replaced_student, {})); }
@@ -152,10 +174,12 @@ classroom::Submission StudentWork::to_submission() const {
   classroom::Submission work{student_, record_.exercises, chrome_.set};
   if (!chrome_.set) return work;
   std::erase_if(work.exercises, [&](const classroom::SubmittedWork& one) {
-    return chrome_.set->place(listed_name(imported_, one.exercise)) == 0;
+    return !chrome_.set->is_graded(listed_name(imported_, one.exercise));
   });
   work.assignment->id.clear();
+  work.assignment->practice.clear();
   std::erase_if(work.assignment->names, [&](const std::string& name) {
+    if (!chrome_.set->is_graded(name)) return true;
     const classroom::OwnTask* own = imported_.find(name);
     const auto progress = chrome_.rounds.find(name);
     if (progress != chrome_.rounds.end()) return progress->second.turns == 0 || !chrome_.set->counts_turns;

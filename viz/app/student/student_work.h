@@ -24,14 +24,21 @@ class StudentWork {
 
   // Reads what is stored. Call it once, before all others.
   void load();
-  // Reads again what other windows may have added. Call it too when the assignment or the imported tasks change.
+  // Reads the record again. Call it when the assignment or the imported tasks change.
   void catch_up();
+  // A device has one student at a time, whichever of its tabs or windows has entered the id. Returns the new id, if
+  // another one has changed it.
+  std::optional<std::string> student_entered_elsewhere() const;
+  // Reads the record again, and returns true, if another tab or window has changed it since the last call.
+  bool follow_record();
+  std::string take_notice() { return store_.take_notice(); }
   // While a link opens, nothing counts as finished, whatever step it leads to.
   void set_following_link(bool follows) { is_following_link_ = follows; }
 
   const std::string& student() const { return student_; }  // empty until the user has entered an id
   // Work that was done without an id goes along, if it is the same for all students.
-  void set_student(const std::string& id);
+  enum class Entered : bool { Here, Elsewhere };
+  void set_student(const std::string& id, Entered where);
   // The same for the work under Chrome::replaced_student, which was mistyped.
   void take_over_from_replaced();
   // Whether the user has entered an id, or does not want to on this visit.
@@ -55,6 +62,10 @@ class StudentWork {
   // Returns the option that was chosen first in this round, or an empty text if that is not known.
   std::string note_repair(const AnswerCard& card, const std::string& option);
   void note_solved(const AnswerCard& card);
+  // The address of the open board has its moves, but anybody may have sent it. So the device remembers the last lines
+  // of moves that were made on it by hand.
+  void note_own_moves(const lab::Moves& moves);
+  bool are_own_moves(const lab::Moves& moves) const;
   // The id of the answer after those rounds of the task that are done without a gap. Empty: begin at the start.
   std::string answer_to_continue(const std::string& task);
 
@@ -62,7 +73,9 @@ class StudentWork {
   classroom::Submission to_submission() const;
 
  private:
+  std::string stored(const std::string& name) const { return host_.kept ? host_.kept(name) : ""; }
   void record(const StudentEvent& event);
+  void change_record(RecordStore::Change change);
   void take_over(const std::string& from);
   // Returns nullopt unless the work is of today's exercise.
   std::optional<classroom::Exercise> exercise_of(const classroom::SubmittedWork& work) const;
@@ -84,7 +97,9 @@ class StudentWork {
   Chrome& chrome_;
   RecordStore store_;
   std::string student_;
+  std::string stored_student_;  // as last seen; differs from `student_` if the host could not store that
   StudentRecord record_;
+  std::string fingerprint_;  // of the stored record that the screen knows
   // The last round of each solved exercise, which is not stored.
   std::map<std::string, classroom::Work> practice_;
   mutable std::map<std::string, std::vector<StoredRound>> rounds_;  // rounds_of(), by progress_key()

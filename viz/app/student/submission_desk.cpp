@@ -2,6 +2,8 @@
 
 #include <cctype>
 
+#include "base/text.h"
+#include "base/writing_systems.h"
 #include "viz/app/activities/activity.h"
 #include "viz/drawing/text.h"
 
@@ -33,9 +35,37 @@ bool SubmissionDesk::asks_for_id_first(const std::string& exercise, bool anonymo
 }
 
 void SubmissionDesk::set_student(const std::string& id) {
+  const std::size_t length = base::character_count(classroom::normal_id(id));
+  if (length <= classroom::kMaxStudentId) return change_student(id, StudentWork::Entered::Here);
+  bench_.say(base::text("A student ID has at most ", classroom::kMaxStudentId,
+                        " characters, but this one has ", length, '.'),
+             true);
+}
+
+void SubmissionDesk::follow_student() {
+  const std::optional<std::string> id = work_.student_entered_elsewhere();
+  if (!id || is_busy()) return;
+  change_student(*id, StudentWork::Entered::Elsewhere);
+  bench_.say(id->empty() ? "The student ID was removed in another window."
+                         : "The student ID was changed to " + *id + " in another window.",
+             false);
+  bench_.refresh();
+}
+
+void SubmissionDesk::follow_store() {
+  follow_student();
+  if (is_busy()) return;
+  if (work_.follow_record()) {
+    bench_.activity().record_changed();
+    bench_.wake();
+  }
+  if (const std::string notice = work_.take_notice(); !notice.empty()) bench_.say(notice, true);
+}
+
+void SubmissionDesk::change_student(const std::string& id, StudentWork::Entered where) {
   const bool is_another = !work_.student().empty() && work_.student() != classroom::normal_id(id);
   if (is_another) sessions_.keep();
-  work_.set_student(id);
+  work_.set_student(id, where);
   bench_.activity().student_changed(is_another);
   if (is_another && bench_.is_led()) sessions_.set_place({});
   bench_.selection().submission.student = work_.student();
@@ -63,8 +93,9 @@ void SubmissionDesk::hand_in(bool as_link) {
     return bench_.notices().copy(host_.share, *link, "Link", text::kLinkWithWork);
   }
   if (!host_.save) return;
+  const auto text = classroom::to_file(work);
   const auto saved =
-      host_.save("exercises_of_" + in_file_name(work.student) + ".json", classroom::to_json(work));
+      text ? host_.save("exercises_of_" + in_file_name(work.student) + ".json", *text) : text;
   bench_.say(saved ? *saved : saved.error().message, !saved);
 }
 

@@ -23,12 +23,20 @@ class SubmissionDesk {
   void set_student(const std::string& id);
   void correct_student();
   void switch_student();
+  // Follows another tab or window that has changed the student. Call it before anything is opened.
+  void follow_student();
+  // The same, and shows the record as it is stored now. Call it before each frame.
+  void follow_store();
 
   void hand_in(bool as_link);
   // Opens the form if there is something to hand in, and otherwise saves the session as a file.
   void save_work();
 
  private:
+  // A move that is still being played belongs to the student who has made it.
+  bool is_busy() const { return bench_.opening().is_busy() || bench_.is_loading(); }
+  void change_student(const std::string& id, StudentWork::Entered where);
+
   const Host& host_;
   Workbench& bench_;
   SessionManager& sessions_;

@@ -9,6 +9,7 @@
 #include "base/hash.h"
 #include "classroom/catalog/content.h"
 #include "json/field_reader.h"
+#include "json/limits.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/nested.h"
 #include "lab/scenario/release.h"
@@ -23,7 +24,10 @@ using json::FieldReader;
 using json::Json;
 
 constexpr std::string_view kSubmissionMark = "#h=";
-constexpr std::size_t kMaxId = 200;
+constexpr std::size_t kMaxSubmittedName = 400;       // a file's name, and the key of a round in it
+constexpr std::size_t kMaxSubmittedAnswer = 10'000;  // all 32 answers of an exercise with `several`
+constexpr std::size_t kMaxSubmittedMoves = 200;      // characters
+constexpr std::uint32_t kMaxSubmittedCount = 1'000'000;
 constexpr std::size_t kMaxStreak = 10;
 
 constexpr std::array<const char*, 4> kAnswerFields{"answer", "reason", "first_answer", "first_reason"};
@@ -47,8 +51,8 @@ Json json_of(const Submission& submission) {
   for (const SubmittedWork& submitted : submission.exercises) {
     Json one = {{"exercise", submitted.exercise},
                 {"revision", base::hex(submitted.revision)},
-                {"attempts", submitted.attempts},
-                {"seconds", submitted.seconds}};
+                {"attempts", std::min(submitted.attempts, kMaxSubmittedCount)},
+                {"seconds", std::min(submitted.seconds, kMaxSubmittedCount)}};
     const auto texts = texts_of(submitted);
     for (std::size_t i = 0; i < texts.size(); ++i) {
       if (!texts[i]->empty()) one[kAnswerFields[i]] = *texts[i];
@@ -78,9 +82,12 @@ void read_submitted_work(FieldReader& fields, const Json& value, const std::stri
                         {"exercise", "revision", "attempts", "seconds", "answer", "reason", "first_answer",
                          "first_reason", "round", "streak", "recording"}))
     return;
-  constexpr std::int64_t kMost = 1'000'000;
+  const auto count = [&](const char* field) {
+    return static_cast<std::uint32_t>(
+        fields.integer(value, path, field, 0, kMaxSubmittedCount).value_or(0));
+  };
   SubmittedWork one;
-  one.exercise = fields.text(value, path, "exercise", kMaxId, true);
+  one.exercise = fields.text(value, path, "exercise", kMaxSubmittedName, true);
   const std::string revision = fields.text(value, path, "revision", 16, true);
   if (const auto parsed = base::parse_hex(revision)) {
     one.revision = *parsed;
@@ -88,12 +95,12 @@ void read_submitted_work(FieldReader& fields, const Json& value, const std::stri
     fields.complain(FieldReader::join(path, "revision"),
                     "expected 16 hexadecimal digits, got \"" + revision + "\"");
   }
-  one.attempts = static_cast<std::uint32_t>(fields.integer(value, path, "attempts", 0, kMost).value_or(0));
-  one.seconds = static_cast<std::uint32_t>(fields.integer(value, path, "seconds", 0, kMost).value_or(0));
+  one.attempts = count("attempts");
+  one.seconds = count("seconds");
   const auto texts = texts_of(one);
   for (std::size_t i = 0; i < texts.size(); ++i)
-    *texts[i] = fields.text(value, path, kAnswerFields[i], 2000, false);
-  one.work.round = static_cast<std::uint32_t>(fields.integer(value, path, "round", 0, kMost).value_or(0));
+    *texts[i] = fields.text(value, path, kAnswerFields[i], kMaxSubmittedAnswer, false);
+  one.work.round = count("round");
   if (const Json* streak = fields.array(value, path, "streak", kMaxStreak)) {
     for (const Json& answer : *streak) {
       if (!answer.is_string())
@@ -112,8 +119,8 @@ void read_submitted_work(FieldReader& fields, const Json& value, const std::stri
 SubmittedTurn read_submitted_turn(FieldReader& fields, const Json& value, const std::string& path) {
   SubmittedTurn turn;
   if (!fields.is_object(value, path, {"round", "moves", "shown", "first_repair"})) return turn;
-  turn.round = fields.text(value, path, "round", 2 * kMaxId, true);
-  const std::string text = fields.text(value, path, "moves", kMaxId, false);
+  turn.round = fields.text(value, path, "round", kMaxSubmittedName, true);
+  const std::string text = fields.text(value, path, "moves", kMaxSubmittedMoves, false);
   if (auto moves = lab::moves_in_link(text)) {
     turn.moves = std::move(*moves);
   } else {
@@ -121,7 +128,7 @@ SubmittedTurn read_submitted_turn(FieldReader& fields, const Json& value, const 
                     R"(expected moves such as "crash.S1-timeout.S2", got )" + json::kind_of(text));
   }
   turn.was_shown = fields.truth(value, path, "shown").value_or(false);
-  turn.first_repair = fields.text(value, path, "first_repair", 2000, false);
+  turn.first_repair = fields.text(value, path, "first_repair", kMaxSubmittedAnswer, false);
   return turn;
 }
 
@@ -155,7 +162,7 @@ base::Result<Submission> read_json(const std::string& file, std::string_view byt
     return fields.error();
   if (!fields.integer(root, "", "hand_in", 1, kSubmissionVersion)) return fields.error();
   Submission submission;
-  submission.student = fields.text(root, "", "student", kMaxId, true);
+  submission.student = fields.text(root, "", "student", kMaxStudentId, true);
   if (const Json* exercises = fields.array(root, "", "exercises", kMaxSubmittedExercises)) {
     for (std::size_t i = 0; i < exercises->size(); ++i)
       read_submitted_work(fields, (*exercises)[i], FieldReader::item("exercises", i), submission);
@@ -198,7 +205,66 @@ base::Result<Submission> read_links(const std::string& file, std::string_view te
   return all;
 }
 
+// The exercises and turns of a stored submission, each as JSON text. If the whole is not valid JSON, they are found by
+// the indentation that to_json() gives them.
+std::vector<std::string> stored_items(std::string_view text, const Json& root) {
+  std::vector<std::string> items;
+  if (root.is_object()) {
+    for (const char* field : {"exercises", "turns"}) {
+      if (!root.contains(field)) continue;
+      for (const Json& item : root[field]) items.push_back(dumped(item));
+    }
+    return items;
+  }
+  constexpr std::string_view kBegin = "\n  {";
+  constexpr std::string_view kEnd = "\n  }";
+  for (std::size_t at = text.find(kBegin); at != text.npos;) {
+    const std::size_t next = text.find(kBegin, at + 1);
+    const std::string_view item = text.substr(at, next - at);
+    items.emplace_back(item.substr(0, std::min(item.find(kEnd), item.size()) + kEnd.size()));
+    at = next;
+  }
+  return items;
+}
+
+// Returns false, and adds nothing, if the item cannot be read.
+bool add_stored_item(const std::string& item, Submission& work) {
+  const auto text = json::JsonText::read("stored", item);
+  if (!text) return false;
+  FieldReader fields(*text);
+  Submission read;
+  if (text->root().contains("exercise")) {
+    read_submitted_work(fields, text->root(), "", read);
+  } else {
+    read.turns.push_back(read_submitted_turn(fields, text->root(), ""));
+  }
+  if (fields.complaints() > 0) return false;
+  std::move(read.exercises.begin(), read.exercises.end(), std::back_inserter(work.exercises));
+  std::move(read.turns.begin(), read.turns.end(), std::back_inserter(work.turns));
+  return true;
+}
+
+std::string name_of_damaged(std::string_view item) {
+  for (const std::string_view field : {R"("exercise":)", R"("round":)"}) {
+    const std::size_t at = item.find(field);
+    if (at == item.npos) continue;
+    item.remove_prefix(std::min(item.find_first_not_of(" \"", at + field.size()), item.size()));
+    return std::string(item.substr(0, item.find_first_of("\",\n")));
+  }
+  return "an unknown part";
+}
+
 }  // namespace
+
+RecoveredWork recover_work(std::string_view text) {
+  RecoveredWork recovered;
+  const Json root = Json::parse(text, nullptr, false);
+  for (const std::string& item : stored_items(text, root)) {
+    if (!add_stored_item(item, recovered.work)) recovered.lost.push_back(name_of_damaged(item));
+  }
+  if (!root.contains("exercises") && recovered.lost.empty()) recovered.lost.push_back(name_of_damaged(""));
+  return recovered;
+}
 
 const std::string& first_answer_of(const SubmittedWork& submitted) {
   const bool is_first = submitted.first_answer.empty() && submitted.attempts == 1;
@@ -220,7 +286,20 @@ bool fails_at_first(const Exercise& own, const SubmittedWork& submitted) {
 
 std::string to_json(const Submission& submission) { return dumped(json_of(submission), 1) + "\n"; }
 
+base::Result<std::string> to_file(const Submission& submission) {
+  std::string text = to_json(submission);
+  if (text.size() > json::kMaxJsonBytes) text = dumped(json_of(submission)) + "\n";
+  if (const auto read = read_json("submission", text); !read) {
+    return base::Error{
+        "No submission was made, because it would be too large to grade. Open your assignment's "
+        "link, and submit only its work.\n" +
+        read.error().message};
+  }
+  return text;
+}
+
 base::Result<std::string> to_link(const Submission& submission) {
+  if (auto readable = to_file(submission); !readable) return readable;
   Submission linked = submission;
   for (SubmittedWork& submitted : linked.exercises) {
     auto& recording = submitted.work.recording;

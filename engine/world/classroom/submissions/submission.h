@@ -17,8 +17,9 @@
 namespace raftarium::classroom {
 
 inline constexpr int kSubmissionVersion = 1;
-inline constexpr std::size_t kMaxSubmittedExercises = 100;
+inline constexpr std::size_t kMaxSubmittedExercises = 1000;
 inline constexpr std::size_t kMaxSubmittedTurns = 2000;  // a link with the most chapters of the most rounds
+inline constexpr std::size_t kMaxStudentId = 200;        // characters
 
 struct SubmittedWork {
   std::string exercise;        // its name
@@ -61,6 +62,8 @@ struct Submission {
 // As a file, with a checksum that reveals accidental or careless changes. The checksum has no secret, so it proves
 // nothing to a grader.
 std::string to_json(const Submission& submission);
+// The same, but refuses a submission that a grader could not read, because it exceeds a limit.
+base::Result<std::string> to_file(const Submission& submission);
 // "#h=...", to be appended to the page's address. Refuses a submission that is too long for a link.
 base::Result<std::string> to_link(const Submission& submission);
 
@@ -69,5 +72,14 @@ std::size_t link_without_work(std::string_view text);
 
 // Reads a file or a link in any encoding. Refuses a submission whose checksum does not match.
 base::Result<Submission> read_submission(const std::string& file, std::string_view bytes);
+
+struct RecoveredWork {
+  Submission work;  // only its exercises and turns
+  std::vector<std::string>
+      lost;  // a name for each part that cannot be read: its exercise or round, if that is known
+};
+// Reads what to_json() has written for this device's own use. Each exercise and turn is read by itself, so there may be
+// any number of them, and a damaged one costs no other. The checksum is ignored.
+RecoveredWork recover_work(std::string_view text);
 
 }  // namespace raftarium::classroom
