@@ -36,6 +36,7 @@ base::Status App::opened(base::Status result) {
 }
 
 base::Status App::begin_opening(Opener::Job job) {
+  desk_.follow_student();
   work_.set_following_link(true);
   base::Status begun = opening().begin(std::move(job));
   wake();
@@ -201,6 +202,7 @@ void App::draw_laboratory(double real_s) {
     search::prepare_part();
     wake();
   }
+  desk_.follow_store();
   rules_.advance();
   verdicts_.follow();
   checker_.follow();

@@ -24,7 +24,7 @@ const hasContent = (fragment) => /^#\w=/.test(fragment);
 const sessionOf = (entry) => entry.session ?? recall(`visit session ${entry.id}`);
 const ofView = ['stage', 'tab', 'side', 'server', 'link', 'message', 'request', 'entry', 'answer', 'rule', 'setting',
   'q', 'course', 'disks', 'controls'];
-const ofAssignment = ['set', 'title', 'id', 'count', 'turns'];
+const ofAssignment = ['set', 'title', 'id', 'count', 'turns', 'practice'];
 
 export class Link {
   #title = document.title;

@@ -182,6 +182,9 @@ async function run() {
   };
   addEventListener('popstate', travel);
   addEventListener('visibilitychange', () => document.hidden && program.keepSession());
+  // Each frame looks for what other tabs have stored. A tab that the browser has frozen may get no storage event.
+  addEventListener('storage', ({ key }) => /^raftarium\.(student|record of|lessons)/.test(key ?? '') && wake());
+  addEventListener('visibilitychange', () => document.hidden || wake());
   preferences.changed = () => {
     shown.prefer(preferences.dark, preferences.reducedMotion);
     wake();

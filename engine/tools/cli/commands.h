@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <iosfwd>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -34,9 +35,10 @@ struct CompareRequest {
 int compare(const CompareRequest& request, std::ostream& out, std::ostream& err);
 
 // Prints a link to a scenario, or to own and built-in lessons and exercises, without the page's address. Several of
-// them, or one with a title, make a set.
+// them, or one with a title, make a set. Only first answers count in it, unless `counts_first` is false.
 int share(const std::vector<std::string>& files, const std::string& title, std::ostream& out,
-          std::ostream& err, const lab::GivenSettings& settings = {}, bool counts_first = false);
+          std::ostream& err, const lab::GivenSettings& settings = {},
+          std::optional<bool> counts_first = std::nullopt);
 // Prints the scenario, or the lessons and exercises, in a link. "-" reads the link from standard input.
 int open(const std::string& link, std::ostream& out, std::ostream& err);
 

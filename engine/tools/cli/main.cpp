@@ -459,8 +459,15 @@ int main(int argc, char** argv) {
                    "- reads standard input")
       ->required();
   share->add_option("--title", title, "Title of the assignment (default: none)");
-  bool counts_first = false;
-  share->add_flag("--count-first", counts_first, "Count only the first answer to a fixed question");
+  std::optional<bool> counts_first;
+  CLI::Option* count_first = share->add_flag_callback(
+      "--count-first", [&] { counts_first = true; },
+      "Count only the first answer to a fixed question (default)");
+  share
+      ->add_flag_callback(
+          "--count-retries", [&] { counts_first = false; },
+          "Count a right answer to a fixed question after wrong ones too")
+      ->excludes(count_first);
   add_setting_options(*share, shared_settings);
 
   std::string link;

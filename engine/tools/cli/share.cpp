@@ -65,7 +65,7 @@ base::Result<classroom::Content> content_to_share(const std::string& given) {
 
 // A link to one task opens it directly; several tasks make a set. `set` has the options, and no names yet.
 base::Result<std::string> link_to_tasks(const std::vector<classroom::Content>& files,
-                                        classroom::TaskSet set) {
+                                        classroom::TaskSet set, bool has_counting_option) {
   if (files.size() > classroom::TaskSet::kMaxTasks)
     return base::Error{base::text("share: expected at most ", classroom::TaskSet::kMaxTasks, " tasks, got ",
                                   files.size())};
@@ -83,9 +83,14 @@ base::Result<std::string> link_to_tasks(const std::vector<classroom::Content>& f
   }
   const auto brings = tasks.empty() ? std::string() : classroom::to_link(tasks);
   if (!brings) return brings.error();
-  if (files.size() > 1 || !set.title.empty() || set.counts_first) return to_link(set) + *brings;
-  const char* kind = files.front().kind == ContentKind::Lesson ? "?lesson=" : "?exercise=";
-  return kind + base::query_encoded(set.names.front()) + *brings;
+  if (files.size() > 1 || !set.title.empty() || has_counting_option) return to_link(set) + *brings;
+  const std::string& name = set.names.front();
+  if (tasks.empty() ? files.front().kind == ContentKind::Lesson : tasks.front().is_lesson)
+    return "?lesson=" + base::query_encoded(name) + *brings;
+  const classroom::Exercise exercise =
+      tasks.empty() ? *classroom::find_exercise(name)
+                    : classroom::read_exercise(name + ".json", tasks.front().text).value();
+  return classroom::link_to_assign(name, exercise) + *brings;
 }
 
 base::Result<std::string> link_to_experiment(const classroom::Content& file) {
@@ -169,7 +174,7 @@ void warn_of_failures(const std::string& link, std::ostream& err) {
 }
 
 base::Result<std::string> link_to(const std::vector<std::string>& paths, const std::string& title,
-                                  bool counts_first, const lab::GivenSettings& settings,
+                                  std::optional<bool> counts_first, const lab::GivenSettings& settings,
                                   std::ostream& err) {
   std::vector<classroom::Content> files;
   for (const std::string& path : paths) {
@@ -181,11 +186,15 @@ base::Result<std::string> link_to(const std::vector<std::string>& paths, const s
   const auto is_exercise = [](const classroom::Content& file) {
     return file.kind == ContentKind::Exercise && file.link.empty();
   };
-  if (counts_first && std::none_of(files.begin(), files.end(), is_exercise))
-    return base::Error{"share: --count-first has no effect without the file or the name of an exercise"};
+  const bool has_exercise = std::any_of(files.begin(), files.end(), is_exercise);
+  if (counts_first.has_value() && !has_exercise)
+    return base::Error{base::text("share: ", *counts_first ? "--count-first" : "--count-retries",
+                                  " has no effect without the file or the name of an exercise")};
   const bool is_task = first.kind == ContentKind::Lesson || first.kind == ContentKind::Exercise;
   if (files.size() > 1 || (is_task && first.link.empty())) {
-    if (settings.empty()) return link_to_tasks(files, {title, {}, {}, counts_first});
+    if (settings.empty())
+      return link_to_tasks(files, {title, {}, {}, counts_first.value_or(has_exercise)},
+                           counts_first.has_value());
     return base::Error{
         "share: --set and --preset have no effect on lessons and exercises; they are for one scenario"};
   }
@@ -288,11 +297,14 @@ base::Result<lab::Scenario> replayed_with_options(const base::Result<lab::Scenar
 }
 
 int share(const std::vector<std::string>& files, const std::string& title, std::ostream& out,
-          std::ostream& err, const lab::GivenSettings& settings, bool counts_first) {
+          std::ostream& err, const lab::GivenSettings& settings, std::optional<bool> counts_first) {
   const auto link = link_to(files, title, counts_first, settings, err);
   (link ? out << *link : err << link.error().message) << '\n';
   if (!link) return 2;
   warn_of_failures(*link, err);
+  if (const auto practice = base::query_value(*link, "practice"))
+    err << "note: these exercises have the same answer for all students, so they are practice and earn no point: "
+        << base::printable(*practice) << '\n';
   if (const std::string warning = lab::length_warning(*link); !warning.empty())
     err << "warning: " << warning << '\n';
   return 0;

@@ -93,6 +93,7 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
   assignment.counts_first = linked.set.counts_first;
   assignment.counts_turns = linked.set.counts_turns;
   for (const std::string& name : linked.set.names) {
+    if (linked.set.is_practice(name)) continue;
     for (classroom::AssignedRound& turn : classroom::turns_of(name, markdown[name]))
       assignment.turns.push_back(std::move(turn));
     const auto is_same = [&](const std::string& other) {
@@ -104,7 +105,8 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
   }
   if (!assignment.names.empty() || (assignment.counts_turns && !assignment.turns.empty()))
     return assignment;
-  return base::Error{file + ": this assignment has only lessons, which are not graded" +
+  return base::Error{file + ": this assignment has only lessons" +
+                     (linked.set.practice.empty() ? "" : " and practice") + ", which are not graded" +
                      (assignment.turns.empty() ? "" : "; its turns earn points only with &turns=points")};
 }
 

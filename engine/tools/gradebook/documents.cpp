@@ -144,9 +144,10 @@ std::string submission_within(const std::string& text) {
   // A link often stands there twice, as an address and as its text, and one of the two may be cut short.
   std::set<std::string> seen;
   std::string links;
+  constexpr std::size_t kMaxTriedLinks = 400;
   std::size_t tried = 0;
-  for (std::size_t at = plain.find("#h=");
-       at != kNowhere && tried++ < 4 * classroom::kMaxSubmittedExercises; at = plain.find("#h=", at + 1)) {
+  for (std::size_t at = plain.find("#h="); at != kNowhere && tried++ < kMaxTriedLinks;
+       at = plain.find("#h=", at + 1)) {
     const auto json = lab::unfold_first(std::string_view(plain).substr(at + 3));
     if (!json || !seen.insert(*json).second) continue;
     if (const auto folded = lab::fold(*json)) links += "#h=" + *folded + " .\n";

@@ -39,7 +39,7 @@ std::string without_tasks(const LinkParts& parts) {
   for (std::size_t at = 0, end = 0; at < parts.query.size(); at = end + 1) {
     end = std::min(parts.query.find('&', at), parts.query.size());
     const LinkParts one{parts.query.substr(at, end - at), {}};
-    if (!has_any_part(one, {"set", "title", "id", "count", "turns"}))
+    if (!has_any_part(one, {"set", "title", "id", "count", "turns", "practice"}))
       link += (link.size() > 1 ? "&" : "") + one.query;
   }
   return classroom::brings_tasks(parts.fragment) ? link : link + parts.fragment;

@@ -220,9 +220,9 @@ base::Status Sharing::share_exercise(const cmd::ShareExercise& exercise) {
   if (!saved) return saved.error();
   const auto brings = classroom::to_link(std::vector{*task});
   if (!brings) return base::Error{*saved + ", but it has no link: " + brings.error().message};
-  bench_.notices().copy(host_.share, "?exercise=" + base::query_encoded(task->name) + *brings,
-                        "Link for your students",
-                        *saved + ", for grading. Create assignment now offers it too.");
+  bench_.notices().copy(
+      host_.share, classroom::link_to_assign(task->name, *find_exercise(imported_, task->name)) + *brings,
+      "Link for your students", *saved + ", for grading. Create assignment now offers it too.");
   return {};
 }
 
