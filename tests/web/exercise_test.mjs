@@ -78,16 +78,20 @@ test('two tabs share one student, and an idle one shows what the other has won',
   const shows = (/** @type {import('./lab.mjs').Lab} */ tab, /** @type {string} */ words) =>
     tab.page.getByRole('dialog').getByText(words).waitFor({ state: 'attached' });
 
-  // The first tab has no ID, and is one move from winning the first turn.
-  const first = await lab(device, origin, `?lesson=chapter%3Ainvent_raft&${assignment}&moves=crash.S1`);
+  // The first tab has no ID, and waits at the first turn.
+  const first = await lab(device, origin, `?lesson=chapter%3Ainvent_raft&${assignment}&moves=`);
   await first.place('card.move');
   const second = await lab(device, origin, `?${assignment}`);
   await enterId(second, 'cy');
   await first.until('it follows without any input', ({ view }) => view.card.verdict.includes('You play as cy'));
   await second.settled();
 
-  await first.click('card.move');
-  await first.click('card.move.restart.S1');
+  for (const [made, move] of ['crash', 'restart'].entries()) {
+    await first.until(`it waits after ${made} moves`, ({ regions, wanted }) => regions['card.move'] &&
+      Object.keys(regions).filter((name) => name.startsWith('card.made.')).length === wanted, made);
+    await first.click('card.move');
+    await first.click(`card.move.${move}.S1`);
+  }
   await shows(second, 'Turns won without Show me: 1 of 10');
   const coming = second.page.waitForEvent('download');
   await second.click('hand_in.file');

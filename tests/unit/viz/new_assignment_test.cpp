@@ -22,6 +22,11 @@ std::string link_from_dialog(const std::vector<std::string>& exercises, const st
   return device.link;
 }
 
+struct LinkCase {
+  std::string link;
+  bool is_new_rule = false;  // it applies to this link
+};
+
 // Chooses each answer, the right one last.
 void try_each_choice(Asker& student, const std::string& link, const std::string& name) {
   student.go("?exercise=" + name + '&' + link.substr(1));
@@ -38,15 +43,16 @@ void try_each_choice(Asker& student, const std::string& link, const std::string&
 TEST_SUITE("a new assignment") {
   TEST_CASE("trying each choice earns no point, unless the teacher or an earlier link lets retries count") {
     const std::string name = "fastest_failover";
-    for (const auto& [link, earns] : {std::pair(link_from_dialog({name}), false),
-                                      {link_from_dialog({name}, "set.clear"), false},
-                                      {link_from_dialog({name}, "set.count"), true},
-                                      {"?set=" + name, true}}) {
+    for (const LinkCase& one : {LinkCase{link_from_dialog({name}), true},
+                                {link_from_dialog({name}, "set.clear"), true},
+                                {link_from_dialog({name}, "set.count"), false},
+                                {"?set=" + name, false}}) {
+      const std::string& link = one.link;
       StudentDevice device;
       device.store["student"] = "ada";
       Asker student("?gallery", {1280, 800}, device.host());
       try_each_choice(student, link, name);
-      EXPECT_MESSAGE(device.grades(student, link).grades.at(0).solved == earns, link);
+      EXPECT_MESSAGE(device.grades(student, link).grades.at(0).solved != one.is_new_rule, link);
     }
   }
 
@@ -63,10 +69,12 @@ TEST_SUITE("a new assignment") {
   TEST_CASE("exercises with one answer for all are practice and say so, but not in earlier links") {
     const std::vector<std::string> names{"fastest_failover", "three_terms", "repair_may_commit"};
     const std::string earlier = "?set=fastest_failover+three_terms+repair_may_commit";
-    for (const auto& [link, is_practice] : {std::pair(link_from_dialog(names), true),
-                                            {link_from_dialog(names, "set.count"), true},
-                                            {earlier, false},
-                                            {earlier + "&count=first", false}}) {
+    for (const LinkCase& one : {LinkCase{link_from_dialog(names), true},
+                                {link_from_dialog(names, "set.count"), true},
+                                {earlier, false},
+                                {earlier + "&count=first", false}}) {
+      const std::string& link = one.link;
+      const bool is_practice = one.is_new_rule;
       INFO(link);
       StudentDevice device;
       device.store["student"] = "ada";
@@ -80,6 +88,21 @@ TEST_SUITE("a new assignment") {
       EXPECT(device.grades(student, link).exercises == graded);
       // Without the teacher's link, the submission names the assignment.
       EXPECT(gradebook::grade({{"ada.json", device.file}}, {}, nullptr).exercises == graded);
+    }
+  }
+
+  TEST_CASE("the dialog says which choices are practice, also on a phone") {
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {
+      Asker teacher("?scenario=first_election&paused", size);
+      teacher.app().workbench().open_popup("make_set");
+      teacher.draw(4);
+      for (const char* name : {"exercise.three_terms", "exercise.missing_entry"}) teacher.push(name);
+      std::string note = teacher.sentence_in("set.warning");
+      EXPECT_MESSAGE(note.contains("Nothing to submit. 2 exercises are practice"), note);
+      for (const char* name : {"exercise.split_vote", "lesson.chapter:invent_raft"}) teacher.push(name);
+      note = teacher.sentence_in("set.practice");
+      EXPECT_MESSAGE(note.contains("2 exercises are practice"), note);
+      teacher.proofread();
     }
   }
 
