@@ -22,7 +22,8 @@ void draw_practice_note(const Chrome& chrome, const TaskSet& set, Ui& ui, Rect r
   ui.region(has_points ? "set.practice" : "set.warning", row);
 }
 
-// Warns if students will have nothing to submit, says which exercises are practice, and offers points for turns if a chosen chapter has any.
+// Warns if students will have nothing to submit, says which exercises are practice, and offers
+// points for turns if a chosen chapter has any.
 void draw_points_row(const Chrome& chrome, TaskSet& set, Ui& ui, Rect row) {
   const bool has_turns =
       std::any_of(chrome.scenarios.begin(), chrome.scenarios.end(),
