@@ -175,6 +175,7 @@ def test_the_examples_of_the_last_release_run_or_name_their_upgrade_step(build, 
 
     assert call(compile_example("tests/unit/raft/three_nodes.cpp")) == THREE_NODES
     counter = compile_example("tests/consumer/counter.cpp")
-    assert call(counter, 0, shutil.copytree(ROOT / "tests/released/tenth/library/cluster_0", tmp_path / "sum")) == "110\n"
+    data = shutil.copytree(ROOT / "tests/released/tenth/library/cluster_0", tmp_path / "sum")
+    assert call(counter, 0, data) == "110\n"
     founded = subprocess.run([counter, "7", tmp_path / "new", "--new"], capture_output=True, text=True)
     assert founded.returncode == 1 and "expected FirstStart::Found to begin a new cluster" in founded.stderr

@@ -191,8 +191,8 @@ std::string Admission::problem(const raft::RawNode& node) const {
     if (founder.token == 0 || founder.origin != file_.origin) missing.push_back(id);
   }
   return "this member is new, and waits for " + name_members(missing) +
-         ": a new cluster begins once all voters of Options::first have started with FirstStart::Found. If it has begun "
-         "already, this member waits until half of the voters have confirmed a log";
+         ": a new cluster begins once all voters of Options::first have started with FirstStart::Found. If it "
+         "has begun already, this member waits until half of the voters have confirmed a log";
 }
 
 void Admission::send(NodeId to, const Note& note) {

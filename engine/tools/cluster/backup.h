@@ -8,8 +8,8 @@
 
 namespace cluster {
 
-// Copies the plan and this member's files to DIR/before-force-1, or to the next free number, and makes the copy durable.
-// Returns that folder, which works as --data.
+// Copies the plan and this member's files to DIR/before-force-1, or to the next free number, and makes the copy
+// durable. Returns that folder, which works as --data.
 base::Result<std::string> back_up(const Plan& plan, std::uint64_t id);
 
 }  // namespace cluster

@@ -1,6 +1,6 @@
 #pragma once
-// Backups of files that a command replaces although they may hold the user's work: a table of grades, and any file whose
-// name the command has chosen itself.
+// Backups of files that a command replaces although they may hold the user's work: a table of grades, and any file
+// whose name the command has chosen itself.
 
 #include <cstddef>
 #include <string>
