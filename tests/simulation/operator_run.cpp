@@ -59,7 +59,7 @@ class OperatorRun {
   };
 
   Server& any_server() { return servers_.at(raft::NodeId(1 + dice_.below(kIds))); }
-  bool runs(raft::NodeId id) const { return servers_.at(id).member.has_value(); }
+  bool runs(raft::NodeId id) const { return id != raft::kNone && servers_.at(id).member.has_value(); }
   void trace(const Server& server, const std::string& what) const {
     if (is_traced_) std::cout << scheduler_.now() << " S" << server.id << ' ' << what << '\n';
   }
@@ -312,7 +312,7 @@ class OperatorRun {
     if (!takes_write()) {
       if (has_majority()) fail("a majority runs, but no write succeeds");
       for (const auto& [id, server] : servers_) {
-        const bool waits = server.member && server.member->node().leader() == raft::kNone;
+        const bool waits = server.member && !runs(server.member->node().leader());
         if (waits && server.member->problem().empty()) fail(base::text('S', id, " waits without a reason"));
       }
       return false;

@@ -184,7 +184,7 @@ std::string Admission::problem(const raft::RawNode& node) const {
   if (is_admitted()) return {};
   if (!is_founding()) {
     return "this member is new, and waits until the leader has added it, and half of the voters have confirmed that "
-           "leader";
+           "leader. If the cluster has never run, its first voters need empty disks and FirstStart::Found";
   }
   std::vector<NodeId> missing;
   for (const auto& [id, founder] : founders_) {

@@ -27,17 +27,28 @@ bool Contacts::is_silent(NodeId peer) const {
 }
 
 std::string Contacts::explain_wait(const raft::RawNode& node) const {
+  const NodeId leader = node.leader();
+  if (leader != raft::kNone && leader != node.id())
+    return is_silent(leader) ? base::text("this member waits for its silent leader, member ", leader) : "";
   const raft::ConfState members = node.conf_state();
-  if (!members.has_voter(node.id()))
+  if (leader == raft::kNone && !members.has_voter(node.id()))
     return "this member is not a voter, so it waits for the others to elect one";
-  std::vector<NodeId> silent = members.voters;
-  for (const NodeId id : members.voters_outgoing) {
-    if (!raft::contains(silent, id)) silent.push_back(id);
+  std::vector<NodeId> silent;
+  bool hears_majority = true;
+  for (const std::vector<NodeId>& voters : {members.voters, members.voters_outgoing}) {
+    std::size_t missing = 0;
+    for (const NodeId id : voters) {
+      if (id == node.id() || !is_silent(id)) continue;
+      ++missing;
+      if (!raft::contains(silent, id)) silent.push_back(id);
+    }
+    hears_majority = hears_majority && (missing == 0 || 2 * missing < voters.size());
   }
-  std::erase_if(silent, [&](NodeId id) { return id == node.id() || !is_silent(id); });
-  return "this member waits for an election, which needs a majority of the voters" +
-         (silent.empty() ? ""
-                         : ". It has not heard from " + name_members(silent) + " for an election timeout");
+  const std::string whom =
+      silent.empty() ? "" : ". It has not heard from " + name_members(silent) + " for an election timeout";
+  if (leader == raft::kNone)
+    return "this member waits for an election, which needs a majority of the voters" + whom;
+  return hears_majority ? "" : "this member leads, but waits for a majority of the voters" + whom;
 }
 
 }  // namespace raftarium::member

@@ -26,7 +26,7 @@ class Contacts {
     heard_at_.emplace_back(peer, now_);
   }
   bool is_silent(raft::NodeId peer) const;
-  // Says what an admitted member without a leader waits for.
+  // Says for whom an admitted member waits. Empty if it hears its leader, or leads and hears a majority.
   std::string explain_wait(const raft::RawNode& node) const;
   std::uint64_t now() const { return now_; }
   bool is_long_ago(std::uint64_t tick) const { return now_ - tick > timeout_; }

@@ -37,7 +37,10 @@ std::string BasicMember<M>::problem() const {
   if (failure_) return failure_->message;
   if (!node_ || !is_guarded()) return {};
   if (no_room()) return "this member waits for disk space: " + no_room()->message;
-  if (node_->leader() != raft::kNone) return guards_.changes.problem(*node_, guards_.contacts);
+  if (node_->leader() != raft::kNone) {
+    const std::string why = guards_.contacts.explain_wait(*node_);
+    return why.empty() ? guards_.changes.problem(*node_, guards_.contacts) : why;
+  }
   if (guards_.early_ticks == config_.election_ticks)
     return "there is no leader, and this member ignores ticks that come faster than Options::clock allows";
   const std::string why = admission_.problem(*node_);
@@ -96,11 +99,10 @@ std::optional<raft::Refusal> BasicMember<M>::screen(const raft::Message& message
   if (message.type == MessageType::MsgHeartbeat && proves_lost_entries(message)) [[unlikely]] {
     // Durably, or a restart could give its vote to a candidate that lacks those entries.
     storage_.note_lost_saves();
-    fail({base::text("member ", id(),
-                     ": its log has lost entries, as a restored backup would: expected entry ",
-                     message.commit, ", which it had confirmed to member ", message.from, " in term ",
-                     message.term, ", got a log that ends at ", node_->last_index(), " in term ",
-                     node_->term(), "; ", storage::kNoWayBack)});
+    fail({base::text("member ", id(), ": its log lacks entry ", message.commit,
+                     ", which it had confirmed to member ", message.from, " in term ", message.term,
+                     ". One of the two has lost entries, as a restored backup would; ",
+                     storage::kNoWayBack)});
     return refuse(message, raft::Refusal::CommitBeyondLog);
   }
   return message.type == MessageType::MsgProp ? screen_proposal(message) : std::nullopt;

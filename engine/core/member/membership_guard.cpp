@@ -15,6 +15,19 @@ bool names(const raft::ConfChange& change, NodeId id) {
                      [&](const raft::ConfChangeSingle& one) { return one.node == id; });
 }
 
+// Such a change would leave the member in place, so the leader would go on counting on its earlier disk.
+bool removes_and_adds(const raft::ConfChange& change) {
+  std::vector<NodeId> removed;
+  for (const raft::ConfChangeSingle& one : change.changes) {
+    if (one.type == raft::ConfChangeType::RemoveNode) {
+      removed.push_back(one.node);
+    } else if (one.type != raft::ConfChangeType::UpdateNode && raft::contains(removed, one.node)) {
+      return true;
+    }
+  }
+  return false;
+}
+
 bool has_replied(const raft::RawNode& leader, NodeId peer) { return leader.match(peer) > raft::Index(); }
 
 std::vector<NodeId> new_voters_of(const raft::ConfChange& change, const raft::RawNode& leader) {
@@ -55,6 +68,7 @@ Refusal MembershipGuard::propose(const raft::ConfChange& change, raft::RawNode& 
                                  const Contacts& contacts) {
   if (leader.check_conf_change(change) != Refusal::None)
     return leader.propose_conf_change(change);  // says why
+  if (removes_and_adds(change)) return Refusal::BadConfChange;
   for (const Held& held : held_) {
     if (!lets_pass(held, change, leader, contacts)) return Refusal::ConfChangePending;
   }
@@ -65,9 +79,12 @@ Refusal MembershipGuard::propose(const raft::ConfChange& change, raft::RawNode& 
   const Refusal refusal =
       changes_voters ? check_running(change, leader, contacts) : leader.propose_conf_change(change);
   if (refusal != Refusal::None) return refusal;
-  // The newest word about a server counts.
-  for (const raft::ConfChangeSingle& one : change.changes)
-    std::erase_if(held_, [&](const Held& held) { return names(held.change, one.node); });
+  // The newest change for a server replaces an earlier one, which step() then gives up.
+  for (Held& held : held_) {
+    for (const raft::ConfChangeSingle& one : change.changes) {
+      if (names(held.change, one.node)) held.change.changes.clear();
+    }
+  }
   if (!changes_voters) return Refusal::None;
   std::vector<NodeId> to_add = new_voters_of(change, leader);
   // A silent learner is added again, because the context may correct its address.
@@ -106,6 +123,7 @@ std::vector<NodeId> MembershipGuard::awaited_by(const Held& held, const raft::Ra
 
 std::optional<Refusal> MembershipGuard::step(Held& held, raft::RawNode& node, const Contacts& contacts) {
   if (node.role() != raft::Role::Leader || node.term() != held.term) return Refusal::NotLeader;
+  if (held.change.changes.empty()) return Refusal::ConfChangeOutdated;
   Refusal refusal = node.check_conf_change(held.change);
   if (refusal == Refusal::ConfChangePending || refusal == Refusal::MustLeaveJointFirst ||
       refusal == Refusal::LeaderTransferring)

@@ -99,7 +99,7 @@ class DurableStorage : public raft::Storage {
 
   // From now on, each sync is followed by a small write to the vote file, so that open() notices any lost save.
   void note_every_sync() { noted_save_ = wal_.durable_save(); }
-  // New segments record which small files the folder has now, so that open() notices their loss.
+  // Records which small files the folder has now, in a new segment if needed, so that open() notices their loss.
   base::Status require_present_files();
   // For a caller that has learned from elsewhere that the log was longer. Closes the log, and makes open() report that.
   void note_lost_saves();

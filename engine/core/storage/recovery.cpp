@@ -41,12 +41,10 @@ std::string joined(const std::vector<std::string>& warnings) {
   return text;
 }
 
-base::Result<Identity> identity_in(Disk& disk, std::uint64_t sequence) {
+base::Result<SegmentHeader> header_of(Disk& disk, std::uint64_t sequence) {
   auto reader = SegmentReader::open(disk, sequence);
   if (!reader) return reader.error();
-  const auto header = reader->header();
-  if (!header) return header.error();
-  return header->identity;
+  return reader->header();
 }
 
 // A snapshot whose data stays in its file.
@@ -115,9 +113,9 @@ base::Result<Recovered> recover(Disk& disk, std::optional<Identity> identity,
   if (!sequences) return sequences.error();
   if (sequences->empty()) return base::Error{"wal: expected 00000001.wal or a later segment, found none"};
   if (!identity) {
-    const auto whose = identity_in(disk, sequences->front());
-    if (!whose) return whose.error();
-    identity = *whose;
+    const auto header = header_of(disk, sequences->front());
+    if (!header) return header.error();
+    identity = header->identity;
   }
   Recovered found;
   for (const Mark& mark : list_snapshots(names)) {
@@ -246,10 +244,7 @@ base::Result<DurableStorage> DurableStorage::open(Disk& disk, const Identity& id
     return status.error();
   if ((found->lost_files & kNeedsAdmissionFile) == 0) return storage;
   // The caller has accepted the loss, so the log stops asking for that file.
-  base::Status status = storage.require_present_files();
-  if (status) status = storage.wal_.cut();
-  if (status) status = storage.wal_.sync();
-  if (!status) return status.error();
+  if (auto status = storage.require_present_files(); !status) return status.error();
   return storage;
 }
 
@@ -257,9 +252,16 @@ base::Status DurableStorage::require_present_files() {
   const auto names = disk_->list();
   if (!names) return names.error();
   const bool has_admission = std::binary_search(names->begin(), names->end(), kAdmissionFileName);
-  wal_.set_needed_files(static_cast<std::uint16_t>((votes_ ? kNeedsVoteFile : 0) |
-                                                   (has_admission ? kNeedsAdmissionFile : 0)));
-  return {};
+  const auto files =
+      static_cast<std::uint16_t>((votes_ ? kNeedsVoteFile : 0) | (has_admission ? kNeedsAdmissionFile : 0));
+  const auto newest = header_of(*disk_, wal_.sequence());
+  if (!newest) return newest.error();
+  wal_.set_needed_files(files);
+  if (newest->needed_files == files) return {};
+  // On a full disk, the segment that the log begins next by itself says it.
+  if (auto status = wal_.cut(); !status) return disk_->is_full() ? base::Status() : status;
+  const Wal::SyncTicket ticket = begin_sync();
+  return finish_sync(ticket, ticket.run(*disk_));
 }
 
 void DurableStorage::note_lost_saves() {

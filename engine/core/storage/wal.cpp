@@ -241,8 +241,7 @@ base::Status Wal::write_segment(std::uint64_t sequence, const std::optional<Mark
   if (status && !later) status = disk_->sync_directory();
   if (!status) {
     disk_->close(*file);
-    if (options_.waits_for_room && disk_->is_full())
-      static_cast<void>(disk_->remove(temporary));  // the next attempt creates it again
+    if (disk_->is_full()) static_cast<void>(disk_->remove(temporary));  // the next attempt creates it again
     return status;
   }
   if (later) unnamed_.push_back({sequence, file_, *file});

@@ -364,6 +364,26 @@ TEST_CASE("a member without a leader says whom it misses") {
   EXPECT(cluster.write(2, {.key = "x"}).why == cluster[2].problem());
 }
 
+TEST_CASE("a learner and a leader without CheckQuorum say whom they miss too") {
+  Programs cluster;
+  cluster.adjust = [](raft::Config& config, Options&) {
+    config.check_quorum = config.wait_after_restart = false;
+  };
+  cluster.found(3);
+  cluster.start_new(4);
+  REQUIRE(cluster.change(1, raft::ConfChangeType::AddLearnerNode, 4) == raft::Refusal::None);
+  cluster.stop(3);
+  cluster.tick(kLongWait);
+  EXPECT(cluster[1].problem() + cluster[4].problem() == "");
+  cluster.stop(2);
+  cluster.tick(kLongWait);
+  EXPECT(mentions(cluster[1].problem(),
+                  "waits for a majority of the voters. It has not heard from members 2 and 3"));
+  cluster.stop(1);
+  cluster.tick(kLongWait);
+  EXPECT(cluster[4].problem() == "this member waits for its silent leader, member 1");
+}
+
 TEST_CASE("the replacement of a sole founder joins if it was told to, and stops if it was told to found") {
   Programs cluster(1);
   for (const Id id : {2U, 3U}) {

@@ -48,7 +48,7 @@ TEST_CASE("a restored backup stops at the first heartbeat that gives it away, an
   cluster.programs[restored].disk = backup;
   cluster.start(restored);
   cluster.tick(1);
-  EXPECT(mentions(cluster[restored].problem(), "its log has lost entries, as a restored backup would"));
+  EXPECT(mentions(cluster[restored].problem(), "has lost entries, as a restored backup would"));
   EXPECT(cluster[restored].failure());
   cluster.stop(other);
   cluster.programs[restored].disk.crash([] { return false; });

@@ -27,6 +27,12 @@ Ids voters_of(const Member& member) {
   return ids;
 }
 
+auto count_given_up(const Output& output, Refusal why) {
+  return std::count_if(output.events.begin(), output.events.end(), [&](const raft::Event& event) {
+    return event.kind == raft::Event::Kind::ConfChangeRefused && event.refusal == why;
+  });
+}
+
 TEST_CASE("two new voters join while a member is down") {
   Programs cluster(3);
   cluster.stop(3);
@@ -86,6 +92,24 @@ TEST_CASE("a new voter that does not run stays a learner, and blocks no other ch
   }
 }
 
+TEST_CASE("a change that a later one replaces is reported") {
+  Programs cluster(3);
+  cluster.start_new(4);
+  REQUIRE(cluster[1].propose_conf_change(change_of(ChangeType::AddNode, {4, 5})) == Refusal::None);
+  cluster.tick(30);
+  cluster.remove(5);
+  EXPECT(count_given_up(cluster.programs[1].output, Refusal::ConfChangeOutdated) == 1);
+  cluster.add(4);
+  EXPECT(voters_of(cluster[1]) == Ids{1, 2, 3, 4});
+}
+
+TEST_CASE("one change cannot replace a member under its own id") {
+  Programs cluster(3);
+  raft::ConfChange change = change_of(ChangeType::RemoveNode, {3});
+  change.changes.push_back({ChangeType::AddNode, raft::NodeId(3)});
+  EXPECT(cluster[1].propose_conf_change(change) == Refusal::BadConfChange);
+}
+
 TEST_CASE("adding a silent voter again corrects its address") {
   Programs cluster(1);
   raft::ConfChange change = change_of(ChangeType::AddNode, {2});
@@ -126,9 +150,7 @@ TEST_CASE("a change is given up if a server that it needs has died just before")
   cluster.remove(2);
   EXPECT(cluster.put(1, "x", "1"));
   cluster.tick(30);
-  EXPECT(std::count_if(
-             cluster.programs[1].output.events.begin(), cluster.programs[1].output.events.end(),
-             [](const raft::Event& event) { return event.refusal == Refusal::TooFewRunningVoters; }) == 1);
+  EXPECT(count_given_up(cluster.programs[1].output, Refusal::TooFewRunningVoters) == 1);
   cluster.start(3);
   cluster.tick(30);
   EXPECT(voters_of(cluster[1]) == Ids{1, 2, 3});

@@ -57,6 +57,23 @@ TEST_CASE("a folder of release 11 does not start without its vote file") {
   EXPECT(cluster.try_start(2, false).error().message.starts_with("member.vote: expected this file"));
 }
 
+TEST_CASE("after one start, a folder of release 11 needs both of its small files") {
+  for (const bool syncs_beside : {false, true}) {
+    Programs cluster;
+    cluster.options.wal.syncs_beside = syncs_beside;
+    load_released(cluster, "stalled", 4);
+    for (int start = 0; start < 2; ++start) {
+      cluster.start(4);
+      EXPECT(cluster[4].storage().wal().sequence() == 2);
+      cluster.stop(4);
+    }
+    for (const char* name : {kAdmissionFileName, storage::kVoteFileName}) {
+      REQUIRE(cluster.programs[4].disk.remove(name).ok());
+      EXPECT(mentions(cluster.try_start(4, false).error().message, "expected this file"));
+    }
+  }
+}
+
 }  // namespace
 
 }  // namespace raftarium::member
