@@ -180,8 +180,10 @@ def test_a_new_cluster_waits_for_all_initial_members(machines):
 def test_a_sole_member_adds_a_second_one_before_it_is_started(machines):
     machines.plan(1, 2)
     machines.start(1)
-    machines.change(1, "POST", 2)
+    machines.write(1, "0")
+    assert machines.ask(1, "POST", "/members?id=2")[0] == 202
     machines.start(2)
+    assert eventually(lambda: machines.voters(2) == [1, 2])
     machines.write(2, "1")
     machines.lose(1)
     assert "another machine has run as member 1" in machines.refusal(1)

@@ -312,8 +312,10 @@ def test_a_document_is_saved_and_reopened(open_window, portal, course):
     desktop = open_window(file, "--dialogs", "--still", "--paused", "--at", "1")
     has_title(desktop, "Leader crash (leader_crash.json)")
     desktop.key("2", "c", "ctrl+s")
+    desktop.click("file_prompt.replace")  # the scenario expects only one crash
     tells(desktop, f"Saved {file}")
-    assert [action["do"] for action in json.loads(file.read_text())["actions"]].count("crash") == 2
+    saved = json.loads(file.read_text())
+    assert [action["do"] for action in saved["actions"]].count("crash") == 2 and 0 < len(saved["expect"]) < 5
     assert not desktop.state()["view"]["slow_motion"]  # S alone would turn it on
     desktop.key("Home", "3", "c")
     has_title(desktop, "*Leader crash (leader_crash.json)")
