@@ -223,7 +223,7 @@ def test_canvas_keeps_excused_students(grade):
                    "Okri\tBen\t2\tbokri\tA\tEX\nAbe\tKim\t3\tkabe\tA\tN/A\n")
     _, out, err = grade("ada.json", "--roster", roster, "--set", WEEK, "--out", "csv")
     assert "\t" not in out, out
-    assert imported_by_canvas(rows_in(out)) == {"Week 3 (7)": {"1": "6", "2": "EX", "3": "N/A"}}, out
+    assert imported_by_canvas(rows_in(out)) == {"Week 3 (7)": {"1": "6"}}, out
     assert "Excused students get no grade: Ben Okri and Kim Abe." in err, err
 
 

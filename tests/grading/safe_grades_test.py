@@ -62,17 +62,17 @@ def graded(grade, lms, cells, *words):
 @pytest.mark.parametrize("lms", EXPORTS)
 def test_a_late_file_changes_no_other_grade(grade, lms):
     grades, told = graded(grade, lms, {"Ada": "5.50", "Ben": "", "Cy": "B+", "Di": ""}, BEN)
-    # Di may have got a grade since the export, which an empty cell would delete.
-    assert grades == {"Ada": "5.50", "Ben": "4", "Cy": "B+", **({} if lms in IMPORT_EVERY_CELL else {"Di": ""})}
+    # The others may have got a grade since the export, which their old cells would undo.
+    assert grades == {"Ben": "4", **({} if lms in IMPORT_EVERY_CELL else {"Ada": "5.50", "Cy": "B+", "Di": ""})}
     assert "kept for 2 students without a submission" in told and "--zero-missing" in told, told
 
 
 @pytest.mark.parametrize("cell", ["5", "4.01", "4,5", " 6.00000", "A-", "complete", "85%", "1,000", "1E+01", "-1"])
 def test_a_grade_is_lowered_only_on_request(grade, cell):
     grades, told = graded(grade, "Canvas", {"Ada": "6", "Ben": cell}, BEN)
-    assert grades == {"Ada": "6", "Ben": cell} and f"Ben: keeps {cell}, although the submission earns 4" in told, told
+    assert grades == {} and f"Ben: keeps {cell}, although the submission earns 4" in told, told
     grades, told = graded(grade, "Canvas", {"Ada": "6", "Ben": cell}, BEN, "--lower-grades")
-    assert grades == {"Ada": "6", "Ben": "4"} and f"Ben: changed from {cell} to 4" in told, told
+    assert grades == {"Ben": "4"} and f"Ben: changed from {cell} to 4" in told, told
 
 
 def test_a_raised_grade_is_listed_and_an_equal_one_is_not(grade):
@@ -80,12 +80,26 @@ def test_a_raised_grade_is_listed_and_an_equal_one_is_not(grade):
     assert grades == {"Ada": "6.00", "Ben": "4"} and "Ben: raised from 1 to 4" in told and "Ada" not in told, told
 
 
+def test_another_maximum_than_the_rosters_is_a_conflict(grade):
+    asked = (BEN, "--roster", export("Canvas", Ben=""), "--set", WEEK, "--out", "csv")
+    assert "The roster's maximum is 6, but the new grades are out of 100" in grade(*asked, "--points", 100).stderr
+    assert "maximum" not in grade(*asked, "--points", 6).stderr
+
+
+def test_the_details_of_an_earlier_table_are_kept_too(grade, tmp_path):
+    asked = ("--roster", export("Canvas", Ada="", Ben=""), "--set", WEEK, "--out", "g.csv")
+    grade(ADA, *asked)
+    first = (tmp_path / "g.details.csv").read_bytes()
+    assert "g.details.backup-1.csv" in grade(BEN, *asked).stderr
+    assert (tmp_path / "g.details.backup-1.csv").read_bytes() == first
+
+
 def test_missing_submissions_get_zero_on_request(grade):
     cells = {"Ada": "5", "Ben": "", "Cy": "EX", "Di": ""}
     grades, told = graded(grade, "Canvas", cells, BEN, "--zero-missing")
-    assert grades == {"Ada": "5", "Ben": "4", "Cy": "EX", "Di": "0"} and "Ada: keeps 5" in told, told
+    assert grades == {"Ben": "4", "Di": "0"} and "Ada: keeps 5" in told, told
     grades, told = graded(grade, "Canvas", cells, BEN, "--zero-missing", "--lower-grades")
-    assert grades == {"Ada": "0", "Ben": "4", "Cy": "EX", "Di": "0"} and "Ada: changed from 5 to 0" in told, told
+    assert grades == {"Ada": "0", "Ben": "4", "Di": "0"} and "Ada: changed from 5 to 0" in told, told
 
 
 @pytest.mark.parametrize("more, of_ben", [([], "3"), (["--set", WEEK.partition("&")[0]], "2")])

@@ -70,8 +70,8 @@ test('a late file lowers no grade unless the teacher asks', async ({ open, pictu
   const lab = await lateFile(open, 'Student,ID,SIS Login ID,Section,Week 3 (7)\nPoints Possible,,,,6\n' +
     'Ada,1,ada,A,5.5\nBen,2,0012345,A,5\nCy,3,cy,A,\n');
   const { page } = lab;
-  const grades = async () => (await saved(page, '#grading-save')).match(/(?<=,A,)[^,]*/g);
-  assert.deepEqual(await grades(), ['5.5', '5']);
+  const grades = async () => (await saved(page, '#grading-save')).match(/(?<=,A,)[^,]*/g) ?? [];
+  assert.deepEqual(await grades(), []);
   await page.waitForSelector('#grading >> text=Ben: keeps 5, although the submission earns 4');
   await picture(lab, 'page-grading-conflicts');
   // Leaving the field starts a new grading, which changes the dialog's height while the button is still down.
@@ -84,10 +84,10 @@ test('a late file lowers no grade unless the teacher asks', async ({ open, pictu
   await page.waitForSelector('#grading-table');
   await Promise.all([page.waitForEvent('download'), page.mouse.up()]);
   await page.check('#grading-zero');
-  assert.deepEqual(await grades(), ['5.5', '5', '0']);
+  assert.deepEqual(await grades(), ['0']);
   await page.uncheck('#grading-zero');
   await page.check('#grading-lower');
-  assert.deepEqual(await grades(), ['5.5', '4']);
+  assert.deepEqual(await grades(), ['4']);
   await page.setInputFiles('#grading-files', given('ada.json'));
   assert.ok(!await page.isChecked('#grading-lower'), 'the teacher has not seen the new conflicts');
 });

@@ -131,6 +131,7 @@ class Grading {
     const identity = ({ name, file }) => `${name} ${file.size} ${file.lastModified}`;
     const again = new Set(files.map(identity));
     const stays = (one) => !again.has(identity(one)) && !(roster && isRoster(one));
+    if (roster && this.#files.some(isRoster)) this.#points.value = ''; // it was typed for the other roster
     this.#files = [...this.#files.filter(stays), ...files.filter((one) => one === roster || !isRoster(one))];
     if (roster) this.#column.value = '';
     this.#lower.checked = false;

@@ -151,8 +151,10 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
   std::vector<std::string> own{request.roster, request.metadata, request.out, request.results, request.set};
   if (!request.out.empty()) own.push_back(details_file(request.out));
   std::error_code error;
-  for (std::size_t number = 1; fs::exists(output::backup_name(request.out, number), error); ++number)
-    own.push_back(output::backup_name(request.out, number));
+  for (const std::string& table : {request.out, details_file(request.out)}) {
+    for (std::size_t number = 1; fs::exists(output::backup_name(table, number), error); ++number)
+      own.push_back(output::backup_name(table, number));
+  }
   const auto is_own = [&](const std::string& path) {
     return std::any_of(own.begin(), own.end(), [&](const std::string& file) { return is_of(path, file); });
   };
@@ -193,10 +195,14 @@ base::Result<std::vector<std::string>> put_grades(const GradeOutput& target,
                                                   std::ostream& out) {
   std::vector<std::string> notes;
   if (!target.is_printed && target.file.empty()) return notes;
-  const auto put = [&](const std::string& text) {
-    if (std::string note = output::back_up(target.file, text, files); !note.empty())
+  const auto add = [&](const std::string& file, const std::string& text) {
+    if (std::string note = output::back_up(file, text, files); !note.empty())
       notes.push_back(std::move(note));
-    (target.is_printed ? out : files.add(target.file)) << text;
+    files.add(file) << text;
+  };
+  const auto put = [&](const std::string& text) {
+    if (!target.is_printed) return add(target.file, text);
+    out << text;
   };
   if (target.is_json) {
     put(to_json(book));
@@ -211,7 +217,7 @@ base::Result<std::vector<std::string>> put_grades(const GradeOutput& target,
   put(to_csv(tables->to_import));
   if (!tables->details) return notes;
   if (!target.is_printed && !output::is_stream(target.file)) {
-    files.add(details_file(target.file)) << to_csv(*tables->details);
+    add(details_file(target.file), to_csv(*tables->details));
     notes.push_back(details_file(target.file) + " has the remarks and each exercise.");
     return notes;
   }

@@ -288,8 +288,10 @@ void fill_marks(const GradeBook& book, const Roster& roster, const Marking& mark
       std::optional<std::uint64_t> mark = solved_by(book, roster, row);
       if (mark) mark = (*mark * maximum + count / 2) / count;
       if (update.replaces(roster.students[row], cell, mark)) cell = decimal(mark.value_or(0), sign);
-      // An import stores an empty cell too, which would delete a grade that was entered since the export.
-      if (system_of(roster.table).takes != Takes::Any && change_of(cell, 0) == CellChange::Fills) continue;
+      // An import stores every cell, so one that only repeats the export would undo a grade that was entered since.
+      const bool is_result =
+          (mark || marking.zeroes_missing) && change_of(cell, mark.value_or(0)) == CellChange::None;
+      if (!is_result && system_of(roster.table).takes != Takes::Any) continue;
     }
     rows.push_back(std::move(table.rows[row]));
   }
@@ -508,6 +510,12 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   }
   const auto first_note = std::ssize(tables.notes);
   fill_marks(book, *roster, marking, *marks, maximum, tables);
+  if (const std::uint64_t stated = *found ? maximum_of(*roster, **found) : 0;
+      stated != 0 && stated != maximum) {
+    tables.conflicts.insert(tables.conflicts.begin(),
+                            base::text("The roster's maximum is ", decimal(stated, '.'),
+                                       ", but the new grades are out of ", decimal(maximum, '.')));
+  }
   if (!*found && !marking.title.empty() && !mark_columns(*roster).empty())
     tables.notes.insert(tables.notes.begin() + first_note + 1,
                         base::text("That column is new. To fill an existing one, choose it",
