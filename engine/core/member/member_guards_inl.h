@@ -43,7 +43,7 @@ std::string BasicMember<M>::problem() const {
   }
   if (guards_.early_ticks == config_.election_ticks)
     return "there is no leader, and this member ignores ticks that come faster than Options::clock allows";
-  const std::string why = admission_.problem(*node_);
+  std::string why = admission_.problem(*node_);
   if (!is_admitted()) return why;
   return "there is no leader, and " + (why.empty() ? guards_.contacts.explain_wait(*node_) : why);
 }

@@ -44,7 +44,7 @@ base::Result<std::string> back_up(const Plan& plan, std::uint64_t id) {
   for (int number = 2; fs::exists(fs::path(plan.directory) / name, ignored); ++number)
     name = base::text("before-force-", number);
   // Under a temporary name, so that an interrupted copy is never taken for a whole one.
-  const std::string folder = plan.directory + '/' + name;
+  std::string folder = plan.directory + '/' + name;
   fs::remove_all(folder + ".tmp", ignored);
   base::Status status = copy_durably(plan, id, folder + ".tmp");
   if (status) status = (*root)->rename(name + ".tmp", name);

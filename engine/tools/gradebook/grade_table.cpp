@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "gradebook/grade_cells.h"
 #include "gradebook/ids.h"

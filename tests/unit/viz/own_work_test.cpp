@@ -332,8 +332,9 @@ TEST_SUITE("own work") {
         {"a write", [](User& user) { user.screen().key(ImGuiKey_P); }},
         {"a rolling change", [](User& user) { user.steer(cmd::RollOutSettings{"check_quorum=false"}); }}};
     for (const auto& [name, change] : changes) {
+      const std::string what = name;
       for (const View view : {View::Watch, View::Measure, View::Compare}) {
-        INFO(std::string(name), " in ", std::string(view_info(view).name));
+        INFO(what, " in ", std::string(view_info(view).name));
         User user(base::text(kPausedRun, "&compare=pre_vote=false"));
         user.steer(cmd::ShowView{view});
         change(user);
