@@ -248,6 +248,50 @@ TEST_SUITE("own work") {
     }
   }
 
+  TEST_CASE("untouched free play survives a reload, but neither piles up nor hides a run") {
+    User user("");
+    user.press("card.leave");
+    user.crash(2);
+    for (int i = 0; i < 3; ++i) {
+      user.steer(cmd::GoHome{});
+      user.press("card.leave");
+    }
+    user.reload();
+    user.draw(3);
+    EXPECT((!user.is_home() && !user.is_down(2)));
+    EXPECT(user.sessions() == 2);
+    user.replace_tab();
+    user.draw(3);
+    EXPECT(user.is_down(2));
+    // From its first action on, it is work like any other.
+    for (const unsigned server : {3U, 4U}) {
+      user.steer(cmd::GoHome{});
+      user.press("card.leave");
+      user.reload();
+      user.draw(3);
+      user.crash(server);
+    }
+    EXPECT(user.sessions() == 3);
+  }
+
+  TEST_CASE("the next student neither resumes nor changes the last one's run") {
+    User user(kPausedRun);
+    user.steer(cmd::SetStudent{"ada"});
+    user.crash(4);
+    user.steer(cmd::SetStudent{"ben"});
+    EXPECT(user.sessions() == 1);
+    user.replace_tab();
+    user.draw(3);
+    EXPECT((user.is_home() || !user.is_down(4)));
+    user.steer(cmd::OpenSession{1});
+    REQUIRE(user.is_down(4));
+    user.crash(5);
+    user.steer(cmd::SetStudent{"ada"});
+    user.replace_tab();
+    user.draw(3);
+    EXPECT((user.is_down(4) && !user.is_down(5)));
+  }
+
   TEST_CASE("Continue returns to the moves on the board or in a round, also in a new tab") {
     for (const std::string way : {"the logo", "Back", "the logo and a reload", "course", "a new tab"}) {
       for (const char* answer : {"invent-attack", "invent-better-log"}) {

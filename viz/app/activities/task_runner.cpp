@@ -324,8 +324,7 @@ void TaskRunner::leave_welcome() {
   lesson_left(false);
   bench_.begin_free_play();
   sessions_.announce();
-  sessions_.note_work();
-  sessions_.keep();
+  sessions_.keep_fresh();
 }
 
 void TaskRunner::leave_activity(bool own_session) {

@@ -446,8 +446,9 @@ base::Status Opener::open_task_set(const std::string& link) {
 Opener::Job Opener::resume(std::size_t number) {
   const std::vector<SessionStore::Entry> entries = sessions_.store().entries();
   for (const SessionStore::Entry& entry : entries) {
-    if ((number == 0 ? entry.is_over() : entry.place.number != number) || !entry.is_for(work_.student()))
-      continue;
+    const bool is_wanted = number == 0 ? entry.resumes_for(work_.student())
+                                       : entry.place.number == number && entry.is_for(work_.student());
+    if (!is_wanted) continue;
     const base::Status opened = co_await open_stored(entry.place, !bench_.has_cluster());
     bench_.notices().report(opened);
     if (!opened) sessions_.warn_after_open(opened.error().message);

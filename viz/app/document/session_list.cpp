@@ -16,6 +16,7 @@ SessionList::SessionList(const Host& host, SessionManager& sessions, std::string
 void SessionList::refresh() {
   sessions_.keep();  // a deletion may have made room for it
   entries_ = sessions_.store().entries();
+  std::erase_if(entries_, [](const auto& entry) { return entry.is_untouched; });
   of_others_ = std::erase_if(entries_, [&](const auto& entry) { return !entry.is_for(student_); });
 }
 

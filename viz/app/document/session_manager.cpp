@@ -102,9 +102,20 @@ void SessionManager::put(bool is_over, bool even_untouched) {
     return;
   }
   const std::string title = now.lesson.name.empty() ? now.scenario.title : activity.task().title;
-  const SessionStore::Outcome before =
-      std::exchange(outcome_, store_.put(place_, title, is_over ? "" : how_far(now), now,
-                                         bench_.is_led() ? bench_.chrome().student : ""));
+  const std::string& student = bench_.chrome().student;
+  const std::optional<SessionStore::Entry> stored = store_.find(place_);
+  const bool is_untouched =
+      !bench_.is_edited() && !bench_.is_led() && (stored ? stored->is_untouched : is_fresh_);
+  // Another student's run stays as it is, and the change goes into a copy.
+  const bool has_changed =
+      bench_.is_edited() && std::exchange(stored_revision_, bench_.revision()) != bench_.revision();
+  if (has_changed && stored && !bench_.is_led() && stored->is_by_another(student)) place_ = {};
+  const SessionStore::Entry about{.title = title,
+                                  .line = is_over || is_untouched ? "" : how_far(now),
+                                  .student = bench_.is_led() ? student : "",
+                                  .author = student,
+                                  .is_untouched = is_untouched};
+  const SessionStore::Outcome before = std::exchange(outcome_, store_.put(place_, about, now));
   if (outcome_ != before && outcome_ == SessionStore::Outcome::TooLarge)
     bench_.say("This session has become too large to store on this device. Save it as a file.", true);
 }
@@ -116,7 +127,7 @@ bool SessionManager::leave() {
   const bool is_disposable = was_led || bench_.activity().is_disposable();
   put(bench_.activity().is_over(true));
   outcome_ = SessionStore::Outcome::Stored;
-  has_worked_ = is_revisited_ = false;
+  has_worked_ = is_revisited_ = is_fresh_ = false;
   bench_.begin_free_play();
   SessionStore::Place place = std::exchange(place_, {});
   if (was_led) place = {};  // the cluster on its own is another session
@@ -201,8 +212,7 @@ std::optional<Bookmark> SessionManager::to_continue() const {
   }
   if (!bench_.chrome().followed.empty()) return std::nullopt;
   for (const SessionStore::Entry& entry : store_.entries()) {
-    if (!entry.is_over() && entry.is_for(bench_.chrome().student))
-      return Bookmark{entry.title, entry.place};
+    if (entry.resumes_for(bench_.chrome().student)) return Bookmark{entry.title, entry.place};
   }
   return std::nullopt;
 }
@@ -250,7 +260,7 @@ lab::Resumable<base::Status> SessionManager::travel(Direction direction) {
     bench_.begin_free_play();
     place_ = next.place;
     outcome_ = SessionStore::Outcome::Stored;
-    has_worked_ = false;
+    has_worked_ = is_fresh_ = false;
     left_.emplace(bench_.serial(), bench_.timeline().copy());
   }
   bench_.revert(next.document, std::move(runs));

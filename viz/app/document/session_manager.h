@@ -32,6 +32,11 @@ class SessionManager {
   void note_work() { has_worked_ = true; }
   // keep() skips a session that the user has only watched, or that its link would bring back.
   void keep_even_untouched() { put(false, true); }
+  // For the first screen's cluster. Until the user changes it, it is not listed, and the next such cluster replaces it.
+  void keep_fresh() {
+    has_worked_ = is_fresh_ = true;
+    keep();
+  }
   // Stores the session and ends its activity, so that something else can be opened. Returns true if Undo leads back to
   // it; then there is no cluster until something is opened.
   bool leave();
@@ -87,6 +92,8 @@ class SessionManager {
       SessionStore::Outcome::Stored;  // of the last attempt to store the open session
   bool has_worked_ = false;
   bool is_revisited_ = false;
+  bool is_fresh_ = false;
+  std::uint64_t stored_revision_ = 0;  // see Workbench::revision()
   std::shared_ptr<const AnswerCard> bookmarked_answer_;
   std::string warning_;
   // The runs of the last document that was left, by its serial, so that the way back needs no simulation.

@@ -15,15 +15,16 @@ namespace {
 
 // The host cannot list its names, so this one has the highest place that was ever used.
 constexpr const char* kLastPlaceKey = "last session";
+constexpr std::string_view kUntouched = "untouched";
 
 std::string name_of_place(std::size_t number) { return "session " + std::to_string(number); }
 
 // A place contains a line and then the session. The line has the stamp, the title, how far the user got, the first
-// stamp, a field that is no longer used, and the student, separated by tabs. Earlier versions wrote only the first
-// three. A damaged session has an entry too, and take() explains what is wrong with it.
+// stamp, kUntouched or anything else, the student and the author, separated by tabs. Earlier versions wrote fewer. A
+// damaged session has an entry too, and take() explains what is wrong with it.
 SessionStore::Entry entry_in(std::size_t number, std::string_view text) {
   std::string_view head = text.substr(0, text.find('\n'));
-  std::array<std::string_view, 6> fields;
+  std::array<std::string_view, 7> fields;
   std::size_t count = 0;
   for (std::size_t end = 0; end != head.npos && count < fields.size(); ++count) {
     end = head.find('\t');
@@ -36,7 +37,9 @@ SessionStore::Entry entry_in(std::size_t number, std::string_view text) {
           std::string(fields[1]),
           std::string(fields[2]),
           std::string(fields[5]),
-          text.size()};
+          text.size(),
+          std::string(fields[6]),
+          fields[4] == kUntouched};
 }
 
 std::string in_one_line(std::string text) {
@@ -70,26 +73,29 @@ std::vector<SessionStore::Entry> SessionStore::entries() const {
   return all;
 }
 
-SessionStore::Outcome SessionStore::put(Place& place, const std::string& title, const std::string& line,
-                                        const lab::KeptSession& session, std::string student) {
+SessionStore::Outcome SessionStore::put(Place& place, Entry about, const lab::KeptSession& session) {
   if (!keep_ || !kept_) return Outcome::Refused;
   const std::string json = to_json(session);
   if (json.size() > kMostBytes) return Outcome::TooLarge;
   Place next = place;
   if (const std::optional<Entry> before = entry_at(place)) {
-    if (!before->student.empty()) student = before->student;
+    if (!before->student.empty()) about.student = before->student;
+    if (!before->author.empty()) about.author = before->author;
   } else {
+    for (const Entry& entry : entries()) {
+      newest_ = std::max(newest_, entry.place.stamp);
+      if (about.is_untouched && entry.is_untouched) clear(entry.place);
+    }
     next = {1};
     while (entry_numbered(next.number)) ++next.number;
-    if (const std::vector<Entry> all = entries(); !all.empty())
-      newest_ = std::max(newest_, all.front().place.stamp);
     if (next.number > last_place()) keep_(kLastPlaceKey, std::to_string(next.number));
   }
   next.stamp = newest_ = std::max(now_ms(), newest_ + 1);
   if (next.first == 0) next.first = next.stamp;
   keep_(name_of_place(next.number),
-        base::text(next.stamp, "\t", in_one_line(title), "\t", in_one_line(line), "\t", next.first, "\t\t",
-                   in_one_line(student), "\n", json));
+        base::text(next.stamp, "\t", in_one_line(about.title), "\t", in_one_line(about.line), "\t",
+                   next.first, "\t", about.is_untouched ? kUntouched : "", "\t", in_one_line(about.student),
+                   "\t", in_one_line(about.author), "\n", json));
   if (!entry_at(next)) return Outcome::Refused;
   place = next;
   return Outcome::Stored;

@@ -1,5 +1,5 @@
 #pragma once
-// SessionStore: the user's sessions, stored on their device in numbered places. It deletes none to make room.
+// SessionStore: the user's sessions, stored on their device in numbered places. It deletes no work to make room.
 //
 // Two windows may use it at once. Each overwrites only its own session. If another window has replaced that, the
 // session gets a new place.
@@ -38,8 +38,13 @@ class SessionStore {
     std::string line;  // how far the user got; empty: it is finished, and the gallery does not offer it
     std::string student{};  // whose task it is; empty: anyone may open it
     std::size_t bytes = 0;
+    std::string author{};       // the student who was at the computer; may be empty
+    bool is_untouched = false;  // a cluster that is stored only for a reload, because it has no link
     bool is_for(const std::string& id) const { return student.empty() || student == id; }
     bool is_over() const { return line.empty(); }
+    bool is_by_another(const std::string& id) const { return !author.empty() && author != id; }
+    // Whether it may open without being asked for.
+    bool resumes_for(const std::string& id) const { return !is_over() && is_for(id) && !is_by_another(id); }
   };
 
   // Newest first.
@@ -48,9 +53,8 @@ class SessionStore {
   std::optional<Entry> find(const Place& place) const;
   enum class Outcome : std::uint8_t { Stored, TooLarge, Refused };  // a host that refuses says why
   // Stores the session and updates its place. After a failure, the place has what it had. A session stays with its
-  // first student.
-  Outcome put(Place& place, const std::string& title, const std::string& line,
-              const lab::KeptSession& session, std::string student = {});
+  // first student and author. A new untouched session replaces earlier ones. Ignores `about.place` and `about.bytes`.
+  Outcome put(Place& place, Entry about, const lab::KeptSession& session);
   // If the session cannot be read, because it is damaged or from a newer version, it is renamed. The error says so.
   base::Result<lab::KeptSession> take(const Place& place);
   // Both ignore a session that has changed since it had this place. Its JSON is then empty.
