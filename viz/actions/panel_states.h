@@ -224,6 +224,7 @@ struct GalleryState {
 
 struct SubmissionForm {
   std::string student;      // text in the field for the student's id
+  std::string shown;        // the stored id when the dialog was last drawn
   std::string for_whom;     // exercise to open when the student has entered an id
   bool is_of_file = false;  // that exercise came as a file, not as a link
 };

@@ -182,6 +182,7 @@ void App::draw(double real_s) {
   } else {
     draw_laboratory(real_s);
   }
+  work_.store_pending();  // costs nothing unless the storage is full
 }
 
 // Returns the keys that are left for the controls.

@@ -71,7 +71,11 @@ class App : public CommandSink {
   void paste_table(const std::string& text) { bench_.notices().report(opened(views_.open_table(text))); }
   View view() const { return bench_.view(); }
   // Hosts call it before they end.
-  void keep_session() { sessions_.keep(); }
+  // Call before the program may end. There may be room now for work that a full storage has refused.
+  void keep_session() {
+    work_.store_pending();
+    sessions_.keep();
+  }
   void save_work();
   void show_sessions();  // to save or delete them
   // Stores the session and returns to the gallery.

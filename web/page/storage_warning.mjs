@@ -11,7 +11,7 @@ const isWork = (name, text) => (name.startsWith('record of ') && /"(revision|mov
 export class StorageWarning {
   #box = document.getElementById('keeping');
   #say;
-  #hasFailed = false; // the last attempt to store a session or a record
+  #refused = new Set(); // the names whose last store has failed
   #hasAskedToPersist = false;
 
   /**
@@ -38,12 +38,15 @@ export class StorageWarning {
     if (name.startsWith('visit ') || !text) return !obstacle;
     if (isWork(name, text)) this.#protect(obstacle);
     if (name.startsWith('continue of ')) return !obstacle; // it may fit where the work itself did not
-    if (obstacle && !this.#hasFailed) {
+    if (obstacle && this.#refused.size === 0) {
       // After this call, because the program is still busy with it.
       queueMicrotask(() => this.#say(`${obstacle}, so your work is lost when you reload. Save it as a file.`));
       if (obstacle.endsWith('full')) this.#show(obstacle);
     }
-    this.#hasFailed = obstacle !== '';
+    // A session's place may change, but a record is tried again under its name.
+    const kind = name.startsWith('record of ') ? name : 'other';
+    if (obstacle) this.#refused.add(kind);
+    else this.#refused.delete(kind);
     return !obstacle;
   }
 

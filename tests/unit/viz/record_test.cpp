@@ -341,6 +341,38 @@ TEST_SUITE("the student's record") {
     EXPECT(read_record(device.store["record of ada"])->turns.size() == 3);
   }
 
+  TEST_CASE("work that a full storage has refused is stored as soon as there is room") {
+    const classroom::AssignedRound round = classroom::turns_of(classroom::kStoryTask).front();
+    for (const std::string then : {"a frame", "the tab closes", "another student"}) {
+      CAPTURE(then);
+      StudentDevice device;
+      device.store["student"] = "ada";
+      bool is_full = true;
+      Host host = device.host();
+      host.keep = [&](const std::string& name, const std::string& text) {
+        if (!is_full) device.store[name] = text;
+      };
+      Asker student(link_to_turn(round, true), {1280, 800}, host);
+      play(student, solution_of(round));
+      if (then == "another student") press(student, cmd::SetStudent{""});
+      is_full = false;
+      then == "the tab closes" ? student.app().keep_session() : student.draw(1);
+      EXPECT(read_record(device.store["record of ada"]).value().turns.size() == 1);
+    }
+  }
+
+  TEST_CASE("an open dialog shows the ID that another tab has entered") {
+    StudentDevice device;
+    device.store["student"] = "ada";
+    Asker student('?' + kGraded, {1280, 800}, device.host());
+    student.app().workbench().open_popup("hand_in");
+    student.draw(3);
+    student.click("hand_in.student");
+    device.store["student"] = "ben";
+    student.draw(3);
+    EXPECT(student.app().workbench().selection().submission.student == "ben");
+  }
+
   TEST_CASE("a record of any size is read whole, and what is submitted from it too") {
     struct Size {
       std::size_t exercises, answer_bytes, name_bytes;
@@ -548,7 +580,9 @@ TEST_SUITE("the student's record") {
     student.go(link_to_turn(rounds[1], true));
     play(student, solution_of(rounds[1]));
     press(student, cmd::SetStudent{"alice"});
+    EXPECT(student.app().workbench().chrome().replaced_student.empty());
     press(student, cmd::CorrectStudent{});
+    EXPECT(points_in_grading(device, student) == 1U);
     press(student, cmd::SetStudent{"bob"});
     EXPECT(points_in_grading(device, student) == 1U);
   }

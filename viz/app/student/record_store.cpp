@@ -45,6 +45,13 @@ StudentRecord RecordStore::change(const std::string& student, Change change) {
   return load(student);
 }
 
+void RecordStore::store_pending() {
+  std::vector<std::string> students;
+  students.reserve(unstored_.size());
+  for (const auto& [student, changes] : unstored_) students.push_back(student);
+  for (const std::string& student : students) load(student);
+}
+
 std::string RecordStore::fingerprint(const std::string& student) const {
   return stored(name_of_record(student)) + stored(kReadByNobody);
 }

@@ -26,6 +26,8 @@ class RecordStore {
   StudentRecord load(const std::string& student);
   // Returns the new record. The change may be kept, so it must own what it uses.
   StudentRecord change(const std::string& student, Change change);
+  // Tries again to store what the host has refused.
+  void store_pending();
   // A text that changes whenever the student's stored work does.
   std::string fingerprint(const std::string& student) const;
   // Says, once, what a load could not read. Empty if there is nothing new.

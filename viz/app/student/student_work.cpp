@@ -112,8 +112,8 @@ void StudentWork::take_over(const std::string& from) {
 
 void StudentWork::set_student(const std::string& id, Entered where) {
   const std::string before = std::exchange(student_, classroom::normal_id(id));
-  const bool is_replaced =
-      where == Entered::Here && !student_.empty() && student_ != before && !record_.is_empty();
+  const bool is_replaced = where == Entered::Here && !student_.empty() && student_ != before &&
+                           !record_.is_empty() && store_.load(student_).is_empty();
   chrome_.replaced_student = is_replaced ? before : "";
   practice_.clear();
   fingerprint_ = store_.fingerprint(student_);

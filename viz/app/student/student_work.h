@@ -31,6 +31,7 @@ class StudentWork {
   std::optional<std::string> student_entered_elsewhere() const;
   // Reads the record again, and returns true, if another tab or window has changed it since the last call.
   bool follow_record();
+  void store_pending() { store_.store_pending(); }
   std::string take_notice() { return store_.take_notice(); }
   // While a link opens, nothing counts as finished, whatever step it leads to.
   void set_following_link(bool follows) { is_following_link_ = follows; }

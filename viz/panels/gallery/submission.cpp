@@ -1,6 +1,9 @@
 // The submission dialog: the student's id, the solved exercises, and how to send them to the teacher.
 
+#include <imgui_internal.h>
+
 #include <algorithm>
+#include <utility>
 
 #include "base/text.h"
 #include "classroom/exercises/exercise.h"
@@ -178,7 +181,11 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
   const float height = kSubmissionHead + height_of(says.before, words, room) + target + kSubmissionGap +
                        height_of(says.after, words, room) + (buttons ? target : -kSubmissionGap) +
                        kSubmissionMargin;
-  if (asked) selection.submission.student = chrome.student;
+  const bool has_other_student =
+      std::exchange(selection.submission.shown, chrome.student) != chrome.student;
+  if (asked || has_other_student) selection.submission.student = chrome.student;
+  if (has_other_student && !asked)
+    ImGui::ClearActiveID();  // a focused field would write its own copy of the text back
   if (!ui.open_popup("hand_in", asked, {}, {width, height}, true)) return;
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
   const Rect whole{origin.x, origin.y, width, height};
