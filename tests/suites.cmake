@@ -30,8 +30,8 @@ if(CMAKE_CROSSCOMPILING OR RAFTARIUM_SANITIZE)
 endif()
 
 # Builds with other compilers or flags.
-set(clang "clang++-14|clang++")
-set(mingw "x86_64-w64-mingw32-g++-posix|x86_64-w64-mingw32-g++")
+set(clang "clang++-22|clang++")
+set(mingw x86_64-w64-mingw32-g++)
 other_build(page      wasm    NEEDS em++ node esbuild    TARGETS page)
 other_build(wasm      wasm    NEEDS em++ node esbuild    TARGETS cli)
 other_build(wasm-long wasm    NEEDS em++ node esbuild    TARGETS tests)

@@ -1,8 +1,7 @@
-# The toolchain of WebAssembly: em++ as it is found on PATH (where an activated emsdk, Fedora and Arch put it), in
-# EMSDK, or where Debian has it; its own toolchain file says the rest.
+# The toolchain of WebAssembly: the toolchain file of the em++ that is on PATH, or else in EMSDK or Arch's folder.
 
 find_program(RAFTARIUM_EMXX em++ NO_CMAKE_FIND_ROOT_PATH
-  PATHS $ENV{EMSDK}/upstream/emscripten /usr/share/emscripten /usr/lib/emscripten)
+  PATHS $ENV{EMSDK}/upstream/emscripten /usr/lib/emscripten)
 mark_as_advanced(RAFTARIUM_EMXX)
 set(_module cmake/Modules/Platform/Emscripten.cmake)
 if(RAFTARIUM_EMXX)
@@ -15,13 +14,9 @@ if(RAFTARIUM_EMXX)
   endif()
 endif()
 if(NOT RAFTARIUM_EMXX OR NOT EXISTS "${_emscripten}/${_module}")
-  message(FATAL_ERROR "em++ was not found: install emscripten, or activate an emsdk (source emsdk_env.sh).")
+  message(FATAL_ERROR "em++ was not found: build with ./raftarium, or activate an emsdk (source emsdk_env.sh).")
 endif()
 
 set(RAFTARIUM_EMSCRIPTEN_DIR ${_emscripten} CACHE INTERNAL "The folder with the licences of Emscripten")
 
-# em++ minifies its JavaScript with acorn, which Debian keeps where only Debian's own node looks.
-if(IS_DIRECTORY /usr/share/nodejs/acorn)
-  set(ENV{NODE_PATH} /usr/share/nodejs)
-endif()
 include(${_emscripten}/${_module})

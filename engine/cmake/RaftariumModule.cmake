@@ -97,22 +97,8 @@ function(raftarium_executable)
     target_link_options(${arg_NAME} PRIVATE
       -sSINGLE_FILE=1 -sENVIRONMENT=node -sNODERAWFS=1 -sEXIT_RUNTIME=1 -sALLOW_MEMORY_GROWTH=1
       -sASSERTIONS=1)
-    target_link_libraries(${arg_NAME} PRIVATE $<TARGET_NAME_IF_EXISTS:raftarium_renamed_main>)
   endif()
 endfunction()
-
-# Ubuntu 24.04 pairs Emscripten 3.1.6 with clang 15, which renames main(argc, argv). Emscripten knows the new name only
-# from 3.1.14 on. Before that, a program links without a warning, does nothing, and exits with 0. This library defines
-# the old name for the programs that lack it.
-if(EMSCRIPTEN AND EMSCRIPTEN_VERSION VERSION_LESS 3.1.14 AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
-  file(CONFIGURE OUTPUT generated/renamed_main.cpp CONTENT [[
-extern "C" int __main_argc_argv(int, char**);
-int old_main(int, char**) __asm__("main");
-int old_main(int argc, char** argv) { return __main_argc_argv(argc, argv); }
-]])
-  add_library(raftarium_renamed_main STATIC ${CMAKE_CURRENT_BINARY_DIR}/generated/renamed_main.cpp)
-  target_link_options(raftarium_renamed_main INTERFACE LINKER:--export=main)
-endif()
 
 # raftarium_test(NAME raft SOURCES log_test.cpp ... [DEPENDS raft ...] [GROUP engine] [SWEEPS])
 #

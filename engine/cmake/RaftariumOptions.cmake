@@ -18,7 +18,7 @@ set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 option(RAFTARIUM_STRICT "Treat the warnings of tested compilers as errors" OFF)
 if(RAFTARIUM_STRICT AND NOT DEFINED CMAKE_COMPILE_WARNING_AS_ERROR)
   if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 17)
-      OR (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15))
+      OR (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 23))
     set(CMAKE_COMPILE_WARNING_AS_ERROR ON)
   endif()
 endif()
@@ -89,16 +89,6 @@ if(RAFTARIUM_SANITIZE)
   add_link_options(-fsanitize=${RAFTARIUM_SANITIZE})
 endif()
 
-# For code that has coroutines.
-set(RAFTARIUM_COROUTINE_FLAGS)
-if(EMSCRIPTEN)
-  # Version 3.1.6 has only <experimental/coroutine>.
-  set(RAFTARIUM_COROUTINE_FLAGS -Wno-unknown-warning-option -Wno-deprecated-experimental-coroutine)
-elseif(RAFTARIUM_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  # This check fails to compile in clang 14: "Cannot represent a difference across sections".
-  set(RAFTARIUM_COROUTINE_FLAGS -fno-sanitize=function)
-endif()
-
 # For code that no step of a world runs: small in the page, and quick to build with sanitizers.
 set(RAFTARIUM_SMALL_FLAGS)
 if(EMSCRIPTEN)
@@ -109,23 +99,13 @@ elseif(RAFTARIUM_SANITIZE)
 endif()
 
 if(EMSCRIPTEN)
-  # Shorter and faster instructions that all supported browsers know. em++ uses them by default from 4.0 on.
-  add_compile_options(-msign-ext -mnontrapping-fptoint -mbulk-memory)
   # emar writes the index of an archive itself, and each start of emranlib costs a start of Python.
   set(CMAKE_C_ARCHIVE_FINISH "")
   set(CMAKE_CXX_ARCHIVE_FINISH "")
-  # With both, em++ skips Binaryen, which takes most of a link's time and saves little.
+  # At this level, em++ skips Binaryen, which takes most of a link's time. `web --release` runs it afterwards.
   add_link_options(-O1)
-  if(EMSCRIPTEN_VERSION VERSION_LESS 4)  # later versions have it by default, and deprecate the option
-    add_link_options(-sWASM_BIGINT=1)
-  endif()
-  # Newer versions default to 64 KiB, which is too little for deep scenarios and for the log reader.
-  add_link_options(-sTOTAL_STACK=5242880)
-  # em++ minifies JavaScript with acorn. Debian installs it in a folder that only Debian's node searches.
-  if(IS_DIRECTORY /usr/share/nodejs/acorn)
-    set_property(GLOBAL PROPERTY RULE_LAUNCH_LINK
-      "${CMAKE_COMMAND} -E env NODE_PATH=/usr/share/nodejs")
-  endif()
+  # The default of 64 KiB is too little for deep scenarios and for the log reader.
+  add_link_options(-sSTACK_SIZE=5242880)
 endif()
 
 if(MINGW)

@@ -8,27 +8,27 @@ include_guard(GLOBAL)
 set(RAFTARIUM_PIN_imgui i/imgui/imgui_1.92.2b+ds.orig.tar.xz
   e7bd201d56b5ee90d24d5dac85e5c12f98bdb95410252a62d27b7f89e4566d48 25765295343cb02d42e670b8d512b2b537a5c718
   https://github.com/ocornut/imgui.git 45acd5e0e82f4c954432533ae9985ff0e1aad6d5)
-set(RAFTARIUM_PIN_libsdl3 libs/libsdl3/libsdl3_3.2.10+ds.orig.tar.xz
-  dede2b1f08d2a7c6c5ec558258de75c846c5e3ea5e5687f8b2f9d896c8467335 bc743ca850165c33158f32b5d55eed244e5c1813
-  https://github.com/libsdl-org/SDL.git 877399b2b2cf21e67554ed9046410f268ce1d1b2)
-set(RAFTARIUM_PIN_glfw3 g/glfw3/glfw3_3.3.8.orig.tar.gz
-  f30f42e05f11e5fc62483e513b0488d5bceeab7d9c5da0ffe2252ad81816c713 3036cca71b87d6c60e5de2139419fdbbee3d31ca
-  https://github.com/glfw/glfw.git 7482de6071d21db77a7236155da44c172a7f6c9e)
-set(RAFTARIUM_PIN_zlib z/zlib/zlib_1.2.13.dfsg.orig.tar.bz2
-  71feb7947e3c00ef125f83b79a4e529bde31171e5babe48b391f06758d1ab0a1 4fec854a7c5fe543e44c12afa365642c0e6b5ded
-  https://github.com/madler/zlib.git 04f42ceca40f73e2978b50e93806c2a18c1281fc)
-set(RAFTARIUM_PIN_md4c m/md4c/md4c_0.4.8.orig.tar.gz
-  4a457df853425b6bb6e3457aa1d1a13bccec587a04c38c622b1013a0da41439f cfbf9730fc3019310a2105f00fda6cea0e4643ce
-  https://github.com/mity/md4c.git c3340b480e5232711858108be07460a9836c8ab5)
+set(RAFTARIUM_PIN_libsdl3 libs/libsdl3/libsdl3_3.4.16+ds.orig.tar.xz
+  c0499ff0fb7b8d5849b943b80a334c7fa4aaa3f3e58d579fe935f8dcae552865 a1e9f9d5d9f96e903baa071e40b6e825485df481
+  https://github.com/libsdl-org/SDL.git fa2c02bb6e21974a89ea9824bc53c9932abe5f9c)
+set(RAFTARIUM_PIN_glfw3 g/glfw3/glfw3_3.4.orig.tar.gz
+  c038d34200234d071fae9345bc455e4a8f2f544ab60150765d7704e08f3dac01 c727a19a9bd56dbfd6b13c14688abf5e19e7ebf7
+  https://github.com/glfw/glfw.git 7b6aead9fb88b3623e3b3725ebb42670cbe4c579)
+set(RAFTARIUM_PIN_zlib z/zlib/zlib_1.3.dfsg+really1.3.2.orig.tar.gz
+  7b6903eb019983987b7112eccf90f1703f1c6c0e0cede36564bf611d19ca579d 4db0dac92273fb295e6064d9be076e124f6c71bd
+  https://github.com/madler/zlib.git da607da739fa6047df13e66a2af6b8bec7c2a498)
+set(RAFTARIUM_PIN_md4c m/md4c/md4c_0.5.3.orig.tar.gz
+  bc2e3bf85e5e6235ee5246778d608048e0a572d9d84538e5ef9e7d4b59a28ad6 933e05a953a239d87f9ce1dcaf624ef0fcdb0e05
+  https://github.com/mity/md4c.git 472c417005c2c71b8617de4f7b8d6b30411d78f4)
 set(RAFTARIUM_PIN_snowball s/snowball/snowball_2.2.0.orig.tar.gz
   425cdb5fba13a01db59a1713780f0662e984204f402d3dae1525bda9e6d30f1a 5c31323b00ec70e60498a489adfb8534498a6746
   https://github.com/snowballstem/snowball.git 48a67a2831005f49c48ec29a5837640e23e54e6b)
 set(RAFTARIUM_PIN_cgif c/cgif/cgif_0.5.0.orig.tar.gz
   d6cb312c7da2c6c9f310811aa3658120c0316ba130c48a012e7baf3698920fe9 025229c878fea2e86e6bea4b7ce96d56df95d25b
   https://github.com/dloebl/cgif.git 2bcdaea1b134ff31acc893d2e5920e68c411d59b)
-set(RAFTARIUM_PIN_libpng1.6 libp/libpng1.6/libpng1.6_1.6.39.orig.tar.gz
-  a00e9d2f2f664186e4202db9299397f851aea71b36a35e74910b8820e380d441 d384c4526a84d213f697108258c490adc99b4cdb
-  https://github.com/pnggroup/libpng.git 07b8803110da160b158ebfef872627da6c85cbdf)
+set(RAFTARIUM_PIN_libpng1.6 libp/libpng1.6/libpng1.6_1.6.58.orig.tar.gz
+  a9d4df463d36a6e5f9c29bd6f4967312d17e996c1854f3511f833924eb1993cf f5a36371029ba4ec1bae7dd02f30b131356facfd
+  https://github.com/pnggroup/libpng.git 3061454d980de7d53608f594194cfac722721d2a)
 set(RAFTARIUM_PIN_fonts-inter f/fonts-inter/fonts-inter_4.0~beta7+ds-1_all.deb
   6afd9014550e04b58bccf64b94f92ae1dbfd8018489b92de835408970234c24c b11f5a9d68b6d78d53c46ec2ec0c459839998767)
 set(RAFTARIUM_PIN_fonts-jetbrains-mono f/fonts-jetbrains-mono/fonts-jetbrains-mono_2.242+ds-3_all.deb

@@ -1,19 +1,10 @@
-# The toolchain of the presets that want clang: 14, which the project is checked with, else whichever is there.
+# The toolchain of the presets that need clang: version 22, with which the project is checked.
 
-set(_names clang++-14 clang++)
-foreach(_version RANGE 30 15 -1)
-  list(APPEND _names clang++-${_version})
-endforeach()
-find_program(RAFTARIUM_CLANG NAMES ${_names})
-mark_as_advanced(RAFTARIUM_CLANG)
-if(NOT RAFTARIUM_CLANG)
-  message(FATAL_ERROR "clang++ was not found: install clang, 14 or newer.")
-endif()
-set(CMAKE_CXX_COMPILER ${RAFTARIUM_CLANG})
+find_program(CMAKE_CXX_COMPILER NAMES clang++-22 clang++ REQUIRED)
 
-# LLVM's own linker takes a quarter of the time; emscripten brings it.
-find_program(RAFTARIUM_LLD NAMES ld.lld)
+# LLVM's own linker takes a quarter of the time.
+find_program(RAFTARIUM_LLD NAMES ld.lld-22 ld.lld)
 mark_as_advanced(RAFTARIUM_LLD)
 if(RAFTARIUM_LLD)
-  set(CMAKE_EXE_LINKER_FLAGS_INIT -fuse-ld=lld)
+  set(CMAKE_EXE_LINKER_FLAGS_INIT --ld-path=${RAFTARIUM_LLD})
 endif()

@@ -120,7 +120,6 @@ LIBRARIES = {
     "runtime/api.h": ("engine/world/search/",),  # Snowball
     "stem_english.h": ("engine/world/search/",),
     "sys/single_threaded.h": ("engine/core/base/",),
-    "experimental/coroutine": ("engine/world/lab/timeline/resumable.h",),
     "nmmintrin.h": ("engine/core/base/",),  # the instruction for CRC-32C
     "malloc.h": (PLATFORM, "tests/bench/"),     # to read the real size of a block
     "malloc/malloc.h": ("tests/bench/",),       # the same on macOS

@@ -18,55 +18,10 @@ include(ExternalProject)
 raftarium_fetch(libsdl3 SDL3_DIR)
 set(_sdl ${RAFTARIUM_DEPS_DIR}/libsdl3)
 
-# The dialogs of SDL 3.2 need a few fixes. This applies one, unless `file` contains `sign`.
-function(_sdl_fix file sign old new)
-  file(LOCK ${RAFTARIUM_DEPS_DIR} DIRECTORY GUARD FUNCTION TIMEOUT 600)
-  file(READ ${_sdl}/src/${file} text)
-  string(FIND "${text}" "${sign}" has_it)
-  string(FIND "${text}" "${old}" place)
-  if(has_it GREATER_EQUAL 0)
-    return()
-  elseif(place LESS 0)
-    message(FATAL_ERROR "SDL: expected \"${old}\" in ${_sdl}/src/${file}. Install SDL 3.4 or newer instead.")
-  endif()
-  string(REPLACE "${old}" "${new}" text "${text}")
-  file(WRITE ${_sdl}/src/${file} "${text}")
-endfunction()
-
-# Windows asks before it replaces a file.
-_sdl_fix(dialog/windows/SDL_windowsdialog.c OFN_OVERWRITEPROMPT
-  [[OFN_EXPLORER | OFN_HIDEREADONLY]]
-  [[OFN_EXPLORER | OFN_HIDEREADONLY | (is_save ? OFN_OVERWRITEPROMPT : 0)]])
-# Windows returns several files in UTF-16, which SDL steps through by their lengths in UTF-8.
-_sdl_fix(dialog/windows/SDL_windowsdialog.c "SDL_wcslen(file_ptr) + 1;\n\n            while"
-  [[SDL_strlen(chosen_folder) + 1;]] [[SDL_wcslen(file_ptr) + 1;]])
-_sdl_fix(dialog/windows/SDL_windowsdialog.c "SDL_wcslen(file_ptr) + 1;\n\n                chosen_files_list"
-  [[SDL_strlen(chosen_file) + 1 - diff;]] [[SDL_wcslen(file_ptr) + 1;]])
-# The portal's Save dialog suggests a name.
-_sdl_fix(dialog/unix/SDL_portaldialog.c current_name
-  [[DBus_AppendByteArray(dbus, &options, "current_folder", default_location);]]
-  [[const char *slash = SDL_strrchr(default_location, '/');
-        const char *name = slash ? slash + 1 : default_location;
-        char *folder = SDL_strndup(default_location, name - default_location);
-        if (*name) DBus_AppendStringOption(dbus, &options, "current_name", name);
-        if (folder) DBus_AppendByteArray(dbus, &options, "current_folder", folder);
-        SDL_free(folder);]])
-# The portal's answer arrives although SDL has no window.
-_sdl_fix(events/SDL_events.c SDL_DBus_PumpEvents
-  "void SDL_PumpEvents(void)\n{"
-  [[void SDL_PumpEvents(void)
-{
-#ifdef HAVE_DBUS_DBUS_H
-    extern void SDL_DBus_PumpEvents(void);
-    SDL_DBus_PumpEvents();
-#endif]])
-
-# Without joysticks, SDL 3.2.10 still refers to the driver of virtual ones.
-set(_sdl_options "-DCMAKE_C_FLAGS=-w -DSDL_VIRTUAL_JoystickDriver=SDL_DUMMY_JoystickDriver"
-  -DCMAKE_BUILD_TYPE=None -DSDL_STATIC=ON -DSDL_UNIX_CONSOLE_BUILD=ON
+set(_sdl_options -DCMAKE_C_FLAGS=-w -DCMAKE_BUILD_TYPE=None -DSDL_STATIC=ON -DSDL_UNIX_CONSOLE_BUILD=ON
   -DCMAKE_POSITION_INDEPENDENT_CODE=ON -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON)
 foreach(_part SHARED TEST_LIBRARY INSTALL ASSEMBLY AUDIO CAMERA DIRECTX GPU HAPTIC HIDAPI IBUS JOYSTICK KMSDRM LIBUDEV
-    LIBURING OFFSCREEN OPENGL OPENGLES PIPEWIRE POWER RENDER SENSOR VULKAN WAYLAND X11 XINPUT)
+    LIBURING OFFSCREEN OPENGL OPENGLES PIPEWIRE POWER RENDER SENSOR TRAY VULKAN WAYLAND X11 XINPUT)
   list(APPEND _sdl_options -DSDL_${_part}=OFF)
 endforeach()
 if(CMAKE_TOOLCHAIN_FILE)

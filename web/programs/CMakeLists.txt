@@ -1,14 +1,3 @@
-# Newer versions have these defaults or later ones, and refuse to link for a browser that they have dropped.
-if(EMSCRIPTEN_VERSION VERSION_LESS 4)
-  set(browsers -sMIN_CHROME_VERSION=85 -sMIN_FIREFOX_VERSION=79 -sMIN_SAFARI_VERSION=150000)
-endif()
-if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.51)  # newer versions know only the Edge based on Chromium
-  list(APPEND browsers -sMIN_EDGE_VERSION=85)
-endif()
-if(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 4.0.7)  # newer versions export HEAPU8 only on request
-  set(memory ,HEAPU8)
-endif()
-
 function(web_sources target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
   target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
@@ -24,7 +13,7 @@ function(web_program target name)
   add_executable(${target} ${arg_SOURCES})
   web_sources(${target})
   set_target_properties(${target} PROPERTIES OUTPUT_NAME ${name})
-  set(exports UTF8ToString${memory})
+  set(exports UTF8ToString,HEAPU8)
   if("surface" IN_LIST arg_DEPENDS)
     string(APPEND exports ,specialHTMLTargets)
   endif()
@@ -34,8 +23,8 @@ function(web_program target name)
     LINKER:--strip-all,--compress-relocations
     --no-entry -sMODULARIZE=1 -sEXPORT_NAME=createProgram -sENVIRONMENT=web,worker -sFILESYSTEM=0
     -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sDYNAMIC_EXECUTION=0 -sSUPPORT_LONGJMP=0 -sTEXTDECODER=2
-    -sALLOW_MEMORY_GROWTH=1 -sABORTING_MALLOC=1 -sTOTAL_STACK=1048576
-    -sEXPORTED_RUNTIME_METHODS=${exports} ${browsers})
+    -sALLOW_MEMORY_GROWTH=1 -sABORTING_MALLOC=1 -sSTACK_SIZE=1048576
+    -sEXPORTED_RUNTIME_METHODS=${exports})
 endfunction()
 
 # page_calls.cpp comes first: in one unit, EM_JS cannot make an import of a function that was called before.

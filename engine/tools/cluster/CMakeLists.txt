@@ -19,7 +19,6 @@ raftarium_executable(
           links.cpp main.cpp node.cpp roster.cpp server.cpp supervisor.cpp
   DEPENDS cluster member storage raft kv base
   EXCEPTIONS)
-target_compile_options(raftarium_cluster PUBLIC ${RAFTARIUM_COROUTINE_FLAGS})
 # g++ inlines only the operator delete of Asio's coroutines, and then takes its free() for a mismatch.
 target_compile_options(raftarium-cluster PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
 find_package(Threads REQUIRED)

@@ -59,4 +59,4 @@ raftarium_module(
   DEPENDS json sim member raft kv base glossary code counterexamples zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
 target_compile_definitions(raftarium_lab PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
-target_compile_options(raftarium_lab PRIVATE ${RAFTARIUM_SMALL_FLAGS} PUBLIC ${RAFTARIUM_COROUTINE_FLAGS})
+target_compile_options(raftarium_lab PRIVATE ${RAFTARIUM_SMALL_FLAGS})

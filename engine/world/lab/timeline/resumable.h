@@ -4,9 +4,8 @@
 //
 // In its body, `co_yield n` reports n simulated events, and `co_await` gives the result of another one. It begins with
 // the first advance(), so whatever it takes by reference must outlive it. Destroying it ends its work.
-//
-// MinGW-w64 12 destroys an aggregate twice if it is made with braces inside a `co_await` expression. Name it first.
 
+#include <coroutine>
 #include <cstdint>
 #include <cstdlib>
 #include <limits>
@@ -14,29 +13,17 @@
 #include <type_traits>
 #include <utility>
 
-#if __has_include(<coroutine>)
-#include <coroutine>
-namespace raftarium::lab {
-namespace coro = std;
-}
-#else  // Emscripten 3.1.6
-#include <experimental/coroutine>
-namespace raftarium::lab {
-namespace coro = std::experimental;
-}
-#endif
-
 namespace raftarium::lab {
 
 class ResumablePromise {
  public:
-  struct Pause : coro::suspend_always {
+  struct Pause : std::suspend_always {
     bool goes_on;
     bool await_ready() const noexcept { return goes_on; }
   };
 
-  static coro::suspend_always initial_suspend() noexcept { return {}; }
-  static coro::suspend_always final_suspend() noexcept { return {}; }
+  static std::suspend_always initial_suspend() noexcept { return {}; }
+  static std::suspend_always final_suspend() noexcept { return {}; }
   static void unhandled_exception() { std::abort(); }
   Pause yield_value(std::uint64_t events) {
     return {{}, (*left_ -= static_cast<std::int64_t>(events)) > 0};
@@ -53,13 +40,13 @@ class ResumablePromise {
     }
     return handle_.done();
   }
-  void destroy() const { coro::coroutine_handle<>(handle_).destroy(); }
+  void destroy() const { std::coroutine_handle<>(handle_).destroy(); }
 
  protected:
-  void set_handle(coro::coroutine_handle<> handle) { handle_ = handle; }
+  void set_handle(std::coroutine_handle<> handle) { handle_ = handle; }
 
  private:
-  coro::coroutine_handle<> handle_;
+  std::coroutine_handle<> handle_;
   ResumablePromise* awaited_ = nullptr;
   std::int64_t* left_ = nullptr;
 };
@@ -79,7 +66,7 @@ class [[nodiscard]] Resumable {
  public:
   struct promise_type : ResumableResult<T> {  // NOLINT(readability-identifier-naming): the language's name
     Resumable get_return_object() {
-      this->set_handle(coro::coroutine_handle<promise_type>::from_promise(*this));
+      this->set_handle(std::coroutine_handle<promise_type>::from_promise(*this));
       return Resumable(*this);
     }
   };
@@ -106,7 +93,7 @@ class [[nodiscard]] Resumable {
 
   static bool await_ready() { return false; }
   template <class Promise>
-  void await_suspend(coro::coroutine_handle<Promise> caller) {
+  void await_suspend(std::coroutine_handle<Promise> caller) {
     caller.promise().wait_for(*promise_);
   }
   T await_resume() {
