@@ -48,7 +48,7 @@ class Runs {
  public:
   Runs(bench::Load load, std::vector<const bench::Process*> asked)
       : load_(std::move(load)), asked_(std::move(asked)) {}
-  bench::Measure tell(double bench::Service::*figure) {
+  bench::Measure tell(double bench::Service::* figure) {
     return [this, figure, next = std::size_t{0}]() mutable {
       if (next == services_.size()) {
         for (const bench::Process* process : asked_) process->tell(SIGCONT);
@@ -98,7 +98,7 @@ int main(int argc, char** argv) {
     Runs our_runs(our_load, {&ours});
     Runs etcd_runs(etcd_load, {&one, &two, &three});
     const auto compare = [&](const std::string& what, const std::string& unit,
-                             double bench::Service::*figure, const bench::Goal& goal, double times) {
+                             double bench::Service::* figure, const bench::Goal& goal, double times) {
       std::vector<bench::Rival> rivals;
       const bench::Goal ratio = times > 0 ? bench::at_least(times) : bench::higher();
       if (with_etcd) rivals.push_back({"etcd", ratio, etcd_runs.tell(figure)});

@@ -51,13 +51,13 @@ std::uint64_t size_of(Dice& dice, std::initializer_list<std::uint64_t> sizes) { 
 }  // namespace
 
 // NOLINTBEGIN(bugprone-macro-parentheses): the arguments are names and statements
-#define OPTION(when, field, value)                                                         \
-  Option {                                                                                 \
-#field, Drawn::when,                                                                     \
-        [](Settings& settings, [[maybe_unused]] Dice& dice) {                                \
-          [[maybe_unused]] auto& [config, options] = settings;                               \
-          field = value;                                                                     \
-        },                                                                                   \
+#define OPTION(when, field, value)                                                 \
+  Option {                                                                         \
+    #field, Drawn::when,                                                           \
+        [](Settings& settings, [[maybe_unused]] Dice& dice) {                      \
+          [[maybe_unused]] auto& [config, options] = settings;                     \
+          field = value;                                                           \
+        },                                                                         \
         [](const Settings& a, const Settings& b) { return !(a.field == b.field); } \
   }
 #define SET_BY_THE_RUN(field) OPTION(ByTheRun, field, {})

@@ -213,8 +213,7 @@ std::string without_selection(std::string_view query) {
 std::string replay_title(std::string_view text) {
   constexpr std::size_t kMaxTitle = 80;
   std::string line(base::trimmed(text));
-  std::replace_if(
-      line.begin(), line.end(), [](char c) { return c == '\n' || c == '\t'; }, ' ');
+  std::replace_if(line.begin(), line.end(), [](char c) { return c == '\n' || c == '\t'; }, ' ');
   return std::string(base::first_characters(base::printable(line), kMaxTitle));
 }
 

@@ -75,8 +75,7 @@ Pen pen_of_callout(const Stage& stage, const Callout& row) {
 // Counts all digits as wide ones, so that a block does not tremble while a time runs down.
 float steady_width(const Pen& pen, std::string_view text) {
   Words widest(text);
-  std::replace_if(
-      widest.begin(), widest.end(), [](char c) { return c >= '0' && c <= '9'; }, '4');
+  std::replace_if(widest.begin(), widest.end(), [](char c) { return c >= '0' && c <= '9'; }, '4');
   return text_width(pen, widest);
 }
 

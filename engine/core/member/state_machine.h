@@ -74,16 +74,16 @@ struct Last {
 
 template <class M>
 concept StateMachine = std::copyable<M> && std::default_initializable<M> &&
-    requires(M machine, const M& same, const typename M::Command& command, const typename M::Query& query,
-             const base::Bytes& bytes, base::PartSink& sink, base::PartSource& source,
-             std::uint64_t index) {
-  { M::encode(command) } -> std::same_as<base::Bytes>;
-  { M::decode(bytes) } -> std::same_as<base::Result<typename M::Command>>;
-  { machine.apply(index, command) } -> std::same_as<typename M::Outcome>;
-  { same.read(query) } -> std::same_as<typename M::Reply>;
-  { same.save(sink) } -> std::same_as<base::Status>;
-  { M::load(source) } -> std::same_as<base::Result<M>>;
-};
+                       requires(M machine, const M& same, const typename M::Command& command,
+                                const typename M::Query& query, const base::Bytes& bytes,
+                                base::PartSink& sink, base::PartSource& source, std::uint64_t index) {
+                         { M::encode(command) } -> std::same_as<base::Bytes>;
+                         { M::decode(bytes) } -> std::same_as<base::Result<typename M::Command>>;
+                         { machine.apply(index, command) } -> std::same_as<typename M::Outcome>;
+                         { same.read(query) } -> std::same_as<typename M::Reply>;
+                         { same.save(sink) } -> std::same_as<base::Status>;
+                         { M::load(source) } -> std::same_as<base::Result<M>>;
+                       };
 
 template <class M>
 M new_machine() {

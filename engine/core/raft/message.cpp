@@ -53,7 +53,7 @@ const char* mistake_in_snapshot(const Message& message) {
 }
 
 // The field whose place the epoch takes in the encoding. Null if this type has no epoch.
-Index Message::*place_of_epoch(MessageType type) {
+Index Message::* place_of_epoch(MessageType type) {
   constexpr MessageTypes kOthers{MessageType::MsgProp, MessageType::MsgVoteResp,
                                  MessageType::MsgPreVoteResp};
   if (type == MessageType::MsgHeartbeat) return &Message::index;
@@ -217,7 +217,7 @@ void encode(const Message& message, std::string& out) {
   out += static_cast<char>((message.reject ? kReject : 0) | (has_snapshot ? kHasSnapshot : 0) |
                            (message.heartbeat ? kIsHeartbeat : 0) | (message.round != 0 ? kHasRound : 0) |
                            (message.cluster != 0 ? kHasExtension : 0));
-  const auto or_epoch = [&](Index Message::*field) {
+  const auto or_epoch = [&](Index Message::* field) {
     return field == place_of_epoch(message.type) ? message.epoch.value() : (message.*field).value();
   };
   for (const std::uint64_t number :

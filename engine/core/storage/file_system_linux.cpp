@@ -17,7 +17,7 @@ off_t seek_data(int file, off_t offset) { return ::lseek(file, offset, SEEK_DATA
 bool overwrites_in_place(int directory) {
   constexpr auto kExt4 = 0xef53;  // numbers from statfs(2)
   constexpr auto kXfs = 0x58465342;
-  struct statfs system {};
+  struct statfs system{};
   if (::fstatfs(directory, &system) != 0) return false;
   return system.f_type == kExt4 || system.f_type == kXfs;
 }

@@ -30,7 +30,7 @@ int sync_directory(int directory) { return sync_data(directory); }
 
 // F_PREALLOCATE adds space at the end, and leaves the size as it is.
 int reserve(int file, off_t size) {
-  struct stat status {};
+  struct stat status{};
   if (::fstat(file, &status) != 0) return -1;
   if (status.st_size >= size) return 0;
   fstore_t request{};

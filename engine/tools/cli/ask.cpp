@@ -71,8 +71,7 @@ void use_linked_settings(const std::string& link, TableAnswers& answers) {
 
 base::Status set_current_terms(const std::string& text, tables::Table& table) {
   std::string spaced = text;
-  std::replace_if(
-      spaced.begin(), spaced.end(), [](char c) { return c == ',' || c == ';'; }, ' ');
+  std::replace_if(spaced.begin(), spaced.end(), [](char c) { return c == ',' || c == ';'; }, ' ');
   const std::vector<std::string> words = base::words_in(spaced);
   if (words.size() != table.rows.size())
     return wrong_for_ask("--terms", base::text("one term or _ for each of ", table.rows.size(), " servers"),

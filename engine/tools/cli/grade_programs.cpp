@@ -42,7 +42,7 @@ struct ProgramGrade {
   std::vector<StageGrade> stages{};
   bool is_done = false;
 
-  std::size_t sum(std::size_t StageGrade::*part) const {
+  std::size_t sum(std::size_t StageGrade::* part) const {
     std::size_t all = 0;
     for (const StageGrade& stage : stages) all += stage.*part;
     return all;

@@ -46,7 +46,7 @@ Node::Start start_of(const Plan& plan, std::uint64_t id) {
 // thread for syncs renames it, which can happen between two of these calls.
 std::optional<std::uint64_t> inode_of(const std::string& file) {
   for (const std::string& path : {file, file + ".tmp", file}) {
-    struct stat found {};
+    struct stat found{};
     if (::stat(path.c_str(), &found) == 0) return found.st_ino;
     if (errno != ENOENT) return std::nullopt;
   }

@@ -44,7 +44,7 @@ bool asks_to_end(int signal) {
 }  // namespace
 
 std::vector<int> stop_signals() {
-  struct sigaction hangup {};
+  struct sigaction hangup{};
   ::sigaction(SIGHUP, nullptr, &hangup);
   if (hangup.sa_handler == SIG_IGN) return {SIGINT, SIGTERM};
   return {SIGINT, SIGTERM, SIGHUP};

@@ -52,7 +52,7 @@ Target find_target(const std::string& path) {
     if (!fs::is_symlink(target.path, error)) break;
     target.path = target.folder() / fs::read_symlink(target.path, error);
   }
-  struct stat old {};
+  struct stat old{};
   if (::stat(path.c_str(), &old) != 0) {
     target.error = error_unless(errno == ENOENT && !path.empty());
     if (!target.error && !target.path.has_filename())  // "new/"
@@ -80,7 +80,7 @@ std::error_code WritableFile::open_stream(const Target& target) {
 }
 
 std::error_code WritableFile::create(const std::string& name, const Target& target) {
-  struct stat old {};
+  struct stat old{};
   const bool has_old = target.exists && ::stat(target.path.c_str(), &old) == 0;
   handle_ = ::open(name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, has_old ? 0600 : 0666);
   if (handle_ >= 0 && has_old) copy_access(target.path, old, static_cast<int>(handle_));

@@ -45,7 +45,7 @@ void* clean_up_after_signal(void* /*unused*/) {
 }
 
 void set_handler(int number, void (*handler)(int), bool only_if_default) {
-  struct sigaction action {};
+  struct sigaction action{};
   ::sigaction(number, nullptr, &action);
   if (only_if_default && action.sa_handler != SIG_DFL) return;
   action.sa_handler = handler;
@@ -57,8 +57,7 @@ void set_handler(int number, void (*handler)(int), bool only_if_default) {
 
 bool handle_endings(EndingHandlers handlers) {
   // Not SIG_IGN, which the programs that we start would inherit.
-  set_handler(
-      SIGXFSZ, [](int) {}, /*only_if_default=*/true);
+  set_handler(SIGXFSZ, [](int) {}, /*only_if_default=*/true);
   ending_handlers = handlers;
   handling_process = ::getpid();
   if (::pipe(signal_pipe.data()) != 0) return false;  // macOS has no pipe2()

@@ -22,7 +22,9 @@ class JsonWriter {
   JsonWriter& value(bool truth) { return raw(truth ? "true" : "false"); }
   // Fractions are written with six significant digits.
   template <class T>
-  JsonWriter& value(T number) requires std::is_arithmetic_v<T> {
+  JsonWriter& value(T number)
+    requires std::is_arithmetic_v<T>
+  {
     if constexpr (std::is_floating_point_v<T>) {
       return fraction(static_cast<double>(number));
     } else {

@@ -66,11 +66,11 @@ constexpr Field word_field(const char* name, std::span<const FieldWord> words) {
   return field;
 }
 constexpr Field text_field(const char* name, std::int64_t least, std::int64_t most,
-                           std::string Command::*place) {
+                           std::string Command::* place) {
   return {.name = name, .id = name, .type = Type::Text, .least = least, .most = most, .text = place};
 }
 constexpr Field member_field(const char* name, std::span<const FieldWord> stand_ins,
-                             raft::NodeId Command::*place) {
+                             raft::NodeId Command::* place) {
   return {.name = name, .id = name, .type = Type::Member, .words = stand_ins, .member = place};
 }
 

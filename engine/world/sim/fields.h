@@ -45,8 +45,8 @@ struct Field {
   std::int64_t (*get)(const Command&) = nullptr;
   void (*set)(Command&, std::int64_t) = nullptr;
   std::span<const FieldWord> words{};  // of a member: the stand-ins
-  std::string Command::*text = nullptr;
-  raft::NodeId Command::*member = nullptr;
+  std::string Command::* text = nullptr;
+  raft::NodeId Command::* member = nullptr;
   // True if the field is set. Null: it is set if it differs from the default.
   bool (*says)(const Command&) = nullptr;
 

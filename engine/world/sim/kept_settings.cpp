@@ -12,7 +12,7 @@ std::uint32_t kept_bit(const Command& command, const ActionField& has) {
 }
 
 template <class Settings>
-Settings overlaid(const Command& command, Settings Command::*place, const Settings& now) {
+Settings overlaid(const Command& command, Settings Command::* place, const Settings& now) {
   if (command.kept == 0) return command.*place;
   Command result;
   result.*place = now;

@@ -14,7 +14,7 @@ namespace raftarium::sim {
 struct Quantity {
   struct Part {
     std::string_view field;  // a row of settings()
-    TimeUs WorldConfig::*place;
+    TimeUs WorldConfig::* place;
 
     std::string_view name() const { return field.substr(0, field.rfind('_')); }  // without "_us"
   };

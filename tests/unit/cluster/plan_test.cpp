@@ -85,7 +85,8 @@ TEST_CASE("A plan means the same however it is commented and saved") {
   }
   const std::u16string wide = std::u16string(plain.begin(), plain.end()) + u"# Zürich 東京 😀\n";
   for (const bool is_big_endian : {false, true})
-    EXPECT(format_plan(parse_plan("d", utf16(wide, is_big_endian)).value()) == plain + "# Zürich 東京 😀\n");
+    EXPECT(format_plan(parse_plan("d", utf16(wide, is_big_endian)).value()) ==
+           plain + "# Zürich 東京 😀\n");
   EXPECT(parse_plan("d", replaced(plain, "abc", "e#c # kept"))->secret == "e#c");
 }
 

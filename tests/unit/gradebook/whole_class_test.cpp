@@ -160,9 +160,7 @@ const std::array<Habit, 18> kHabits{
       work.exercises[0] = done_by(kWeek[0], me.number, 1);
       return Conduct{{{"exercises.json", to_json(work)}}, 2};
     },
-    [](const Person&, const Person&) {
-      return Conduct{{}, 0, "No submission"};
-    },
+    [](const Person&, const Person&) { return Conduct{{}, 0, "No submission"}; },
     // Copying: a whole file, a file with another id, the same with a new seal, one recording, and a file that is made
     // for a student who is not in the class.
     [](const Person&, const Person& other) {

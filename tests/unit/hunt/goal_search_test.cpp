@@ -23,8 +23,7 @@ lab::Timeline session_at(sim::TimeUs time_us, const std::string& cluster, const 
 std::string answer_to(const std::string& wish, const lab::Timeline& timeline,
                       const GoalSearchLimits& limits) {
   const std::string request = wish + "\n" + lab::to_json(timeline.recording(false), false);
-  return search_goal(
-      request, [](const std::string&) { return true; }, limits);
+  return search_goal(request, [](const std::string&) { return true; }, limits);
 }
 
 // Plays the find on a new branch, as the screen does.

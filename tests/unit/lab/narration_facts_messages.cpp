@@ -132,19 +132,22 @@ constexpr Sentence kMessages[] = {
        return (role(s.before, s.who()) == raft::Role::Leader || caught_up(s, s.who())) &&
               term(s.before, s.who()).value() < s.n() &&
               (term(s.after, s.who()).value() >= s.n() || ended(s, s.who())) &&
-              has_delivered(s, s.who(1), [&](const sim::Event& e) {
-                return was_coming(s.before, e.message_type, e.peer, e.node,
-                                  [&](const raft::Message& m) { return m.term.value() == s.n(); });
-              });
+              has_delivered(
+                  s, s.who(1),
+                  [&](const sim::Event& e) {
+                    return was_coming(s.before, e.message_type, e.peer, e.node,
+                                      [&](const raft::Message& m) { return m.term.value() == s.n(); });
+                  });
      }},
     {"{S} learns from {S}'s {*} that entry {n} is committed.", learns_commit},
     {"The newly committed entries include a configuration change.", commits_change},
     {"It has counted {*} that {S&} granted for the previous term, not for this one.",
      [](const Said& s) {
        const Nodes& late = s.words.lists.front();
-       return s.after.config().version < 8 && std::all_of(late.begin(), late.end(), [&](NodeId voter) {
-                return has_pre_voted(s, voter, s.line.term.value() - 1);
-              });
+       return s.after.config().version < 8 &&
+              std::all_of(
+                  late.begin(), late.end(),
+                  [&](NodeId voter) { return has_pre_voted(s, voter, s.line.term.value() - 1); });
      }},
     {"{S}'s {*} is lost.", is_lost},
     {"It was dropped on purpose.",

@@ -74,9 +74,11 @@ bool is_syncing(const Said& s) { return s.after.sync_ends_us(s.who()).has_value(
 
 bool grants_to_older_log(const Said& s, Logged theirs, Logged own) {
   return log_end_of(s.before, s.who()) == own && theirs < own &&
-         was_asked_for_vote(s, [&](const raft::Message& request) {
-           return theirs.second == 0 ? request.index.is_zero() : log_end_in(request) == theirs;
-         });
+         was_asked_for_vote(
+             s,
+             [&](const raft::Message& request) {
+               return theirs.second == 0 ? request.index.is_zero() : log_end_in(request) == theirs;
+             });
 }
 
 // Whether the leader's progress of the second member is as `is` says.

@@ -58,9 +58,11 @@ bool sends_missing(const Said& s, std::uint64_t first, std::uint64_t last) {
              term_at(s.after, follower, entry.index.value()) != entry.term;
     };
     return m.index.value() < first && m.index.value() + m.entries.size() == last &&
-           std::all_of(m.entries.begin(), m.entries.end(), [&](const raft::Entry& entry) {
-             return is_missing(entry) == (entry.index.value() >= first);
-           });
+           std::all_of(
+               m.entries.begin(), m.entries.end(),
+               [&](const raft::Entry& entry) {
+                 return is_missing(entry) == (entry.index.value() >= first);
+               });
   };
   return role(s.after, leader) == raft::Role::Leader &&
          was_coming(s.after, raft::MessageType::MsgApp, leader, follower, has_them);

@@ -34,7 +34,7 @@ std::vector<sim::Command> settings_in(const sim::World& world, sim::Command::Kin
   return all;
 }
 
-bool changes_only_links_of(const Said& s, NodeId sim::Command::*end) {
+bool changes_only_links_of(const Said& s, NodeId sim::Command::* end) {
   const auto before = settings_in(s.before, sim::Command::Kind::SetLink);
   const auto after = settings_in(s.after, sim::Command::Kind::SetLink);
   for (std::size_t i = 0; i < after.size(); ++i) {

@@ -112,9 +112,11 @@ bool are_forced_entries(const Said& s, std::uint64_t first, std::uint64_t last, 
   const bool had_them =
       last_saved(s.before, who(s)).value() == last && term_at(s.before, who(s), last).value() == of_term;
   return !had_them && term_at(s.after, who(s), first - 1).value() < of_term &&
-         std::all_of(found.entries.begin(), found.entries.end(), [&](const raft::Entry& entry) {
-           return entry.term.value() == of_term && entry.type != raft::EntryType::Normal;
-         });
+         std::all_of(
+             found.entries.begin(), found.entries.end(),
+             [&](const raft::Entry& entry) {
+               return entry.term.value() == of_term && entry.type != raft::EntryType::Normal;
+             });
 }
 
 // Writes whose committed entry the new cluster does not have.

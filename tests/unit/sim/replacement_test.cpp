@@ -59,9 +59,7 @@ struct Replacements {
   void replace(NodeId node) {
     if (node == world.leader()) return;
     change(Change::Kind::Remove, node);
-    if (!run_until(
-            world, [&] { return is_gone(node); }, kSecond))
-      return;
+    if (!run_until(world, [&] { return is_gone(node); }, kSecond)) return;
     (void)refusal(world, act(Kind::Crash, node));
     Command wipe = act(Kind::Wipe, node);
     wipe.joins = true;
@@ -103,9 +101,7 @@ struct Replacements {
     if (node == world.leader()) return;
     apply(world, act(Kind::Isolate, node));
     change(Change::Kind::Remove, node);
-    if (!run_until(
-            world, [&] { return is_gone(node); }, kSecond))
-      return;
+    if (!run_until(world, [&] { return is_gone(node); }, kSecond)) return;
     for (int i = 0; i < 3; ++i) (void)refusal(world, act(Kind::Timeout, node));
     (void)refusal(world, act(Kind::Heal, node, any()));
     (void)refusal(world, act(Kind::Timeout, node));

@@ -237,7 +237,7 @@ TEST_CASE("a stray sign in a log is refused, or is reported and leaves the table
   const std::vector<std::string> signs = {
       "\"", "'", "''", "“", "”", "’",  "′",   "〃",     "*", "**", "`", "$", "!", "^", "~",
       "~~", "+", "%",  "#", "?", "??", "...", "…",      "⋯", "•",  "●", "■", "▲", "✓", "✗",
-      "❌",  "★", "°",  "×", "²", "§",  "↑",   "\u0336", "(", "[",  "]", "{", "}", "<", ">"};
+      "❌", "★", "°",  "×", "²", "§",  "↑",   "\u0336", "(", "[",  "]", "{", "}", "<", ">"};
   base::Prng prng(1);
   const auto below = [&](std::size_t count) { return prng.below(static_cast<std::uint32_t>(count)); };
   std::size_t tried = 0;

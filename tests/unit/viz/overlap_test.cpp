@@ -309,10 +309,9 @@ TEST_SUITE("overlap") {
   }
 
   TEST_CASE("planted cuts are found, unless scrolling shows the rest") {
-    expect_one_fault(faults_of([](Ui& ui, const Pen& pen) {
-                       draw_text(ui.list(), pen, {370, 50}, "heartbeat");
-                     }),
-                     {"\"heartbeat\"", "clipped"});
+    expect_one_fault(
+        faults_of([](Ui& ui, const Pen& pen) { draw_text(ui.list(), pen, {370, 50}, "heartbeat"); }),
+        {"\"heartbeat\"", "clipped"});
     const auto in_list = [](Vec2 at, float length) {
       return faults_of([=](Ui& ui, const Pen& pen) {
         ImGui::BeginChild("list", {200, 100});
@@ -366,10 +365,9 @@ TEST_SUITE("overlap") {
     };
     expect_one_fault(second_at(85), {"second overlaps first"});
     EXPECT(second_at(90).empty());
-    expect_one_fault(faults_of([](Ui& ui, const Pen& pen) {
-                       draw_text(ui.list(), pen, {50, 50}, "heartb…");
-                     }),
-                     {"cannot be read in full"});
+    expect_one_fault(
+        faults_of([](Ui& ui, const Pen& pen) { draw_text(ui.list(), pen, {50, 50}, "heartb…"); }),
+        {"cannot be read in full"});
     EXPECT(faults_of([](Ui& ui, const Pen& pen) {
              draw_text(ui.list(), pen, {50, 50}, fitted(pen, "heartbeat", 40));
            }).empty());

@@ -140,7 +140,7 @@ TEST_SUITE("pointing") {
     using Kind = ServerValue::Kind;
     using Read = std::function<std::string(const MemberView&)>;
     const auto text = [](auto... strong) { return ((std::to_string(strong.value()) + " ") + ...); };
-    const auto peer = [&](raft::Index raft::ProgressView::*index) -> Read {
+    const auto peer = [&](raft::Index raft::ProgressView::* index) -> Read {
       return [&text, index](const MemberView& m) {
         return m.status.progress.empty() ? "" : text(m.status.hard_state.term, m.status.progress[2].*index);
       };

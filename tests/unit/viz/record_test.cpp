@@ -241,7 +241,7 @@ class TwoTabs {
 };
 
 // Leaves out each step that the fault does not need.
-std::string shrunken(std::vector<ClassStep> steps, std::string ClassFaults::*fault) {
+std::string shrunken(std::vector<ClassStep> steps, std::string ClassFaults::* fault) {
   for (std::size_t at = steps.size(); at-- > 0;) {
     std::vector<ClassStep> fewer = steps;
     fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));

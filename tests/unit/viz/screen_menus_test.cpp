@@ -115,8 +115,7 @@ TEST_SUITE("menus") {
     }
     menus.click("link.1.2");
     REQUIRE(menus.link().cut);
-    menus.does(
-        "heal", [&] { menus.choose("link.1.2", "link.heal"); }, [&] { return !menus.link().cut; });
+    menus.does("heal", [&] { menus.choose("link.1.2", "link.heal"); }, [&] { return !menus.link().cut; });
   }
 
   TEST_CASE("the menu of a disk has every fault, and a new disk for a crashed member") {
@@ -156,10 +155,8 @@ TEST_SUITE("menus") {
         const auto& requests = menus.frame().requests;
         return requests.size() == before + 1 && requests.back().text.find(words) != std::string::npos;
       };
-      menus.does(
-          row, [&] { menus.choose_by_button("act.ask", row); }, asked);
-      menus.does(
-          "client: " + row, [&] { menus.choose("client", row); }, asked);
+      menus.does(row, [&] { menus.choose_by_button("act.ask", row); }, asked);
+      menus.does("client: " + row, [&] { menus.choose("client", row); }, asked);
     }
     menus.does(
         "load", [&] { menus.choose_by_button("act.ask", "client.load"); },
@@ -206,8 +203,7 @@ TEST_SUITE("menus") {
     const auto proposed = [&] {
       return find_member(menus.frame(), menus.leader)->entries.back().type != raft::EntryType::Normal;
     };
-    menus.does(
-        "remove", [&] { menus.choose_by_button("act.members", "members.remove"); }, proposed);
+    menus.does("remove", [&] { menus.choose_by_button("act.members", "members.remove"); }, proposed);
     menus.choose_by_button("act.members", "members.remove");
     menus.run(300'000);
     REQUIRE(standing(menus.follower) == Standing::Outside);

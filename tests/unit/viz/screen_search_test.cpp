@@ -27,9 +27,8 @@ struct Searching {
   }
   void answer() {
     const hunt::GoalSearchLimits limits{.states = 500, .shortening_steps = 200'000};
-    screen.app().searched(hunt::search_goal(
-                              requests.back(), [](const std::string&) { return true; }, limits),
-                          true);
+    screen.app().searched(
+        hunt::search_goal(requests.back(), [](const std::string&) { return true; }, limits), true);
     screen.draw(3);
   }
   bool says(const std::string& words) {

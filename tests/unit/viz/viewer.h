@@ -57,9 +57,7 @@ inline bool is_candidate(const MemberView& member) {
 inline const std::vector<CaptionClaim> kCaptionClaims{
     {"S# starts an election for term #", is_in_claimed_term},
     {"S# keeps starting elections: terms # to #",
-     [](const Frame& f, ClaimNumbers n) {
-       return is_in_claimed_term(f, {n[0], n[2]});
-     }},
+     [](const Frame& f, ClaimNumbers n) { return is_in_claimed_term(f, {n[0], n[2]}); }},
     {"S# and S# keep starting elections",
      [](const Frame& f, ClaimNumbers n) {
        return is_candidate(claimed_server(f, n)) && is_candidate(claimed_server(f, {n[1]}));

@@ -301,7 +301,7 @@ bool AnswerActivity::takes_command(const sim::Command& command) {
   } else {
     bench().say(awaits_move ? "That is no move in this turn. Click a server to see its moves."
                 : scene() == RoundScene::Consequences ? "Your last move is still playing."
-                : is_open_board()                     ? "You have won. Undo a move, or start over."
+                : is_open_board() ? "You have won. Undo a move, or start over."
                                   : "You have no move left. Go back one to try another.",
                 false);
   }

@@ -432,7 +432,7 @@ class CalloutList {
 
   // Names the badges.
   void add_faults() {
-    const auto has_link = [&](raft::NodeId LinkView::*end) {
+    const auto has_link = [&](raft::NodeId LinkView::* end) {
       return std::any_of(frame_.links.begin(), frame_.links.end(),
                          [&](const LinkView& link) { return link.*end == member_.id && !link.cut; });
     };

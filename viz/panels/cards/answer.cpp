@@ -135,9 +135,8 @@ struct AnswerPanel {
       draw_text(ui.list(), ui.semibold(type::kSmall, is_current ? theme.panel : tone), at, digits(i + 1),
                 Align::Center);
     }
-    column.row(20, [&](const Rect& row) {
-      fill(ui.list(), {row.x, row.y + 8, row.w, 1}, ink(theme.line));
-    });
+    column.row(20,
+               [&](const Rect& row) { fill(ui.list(), {row.x, row.y + 8, row.w, 1}, ink(theme.line)); });
   }
 
   void watch_button() const {

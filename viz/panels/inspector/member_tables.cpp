@@ -140,7 +140,7 @@ void draw_store_table(const MemberView& member, ValueLinks& links, Sheet& sheet)
   const std::size_t count = member.store.size();
   const Words size = member.process == Process::Crashed ? "rebuilt on restart"
                      : count == 0                       ? "empty"
-                     : count == 1                       ? "1 key"
+                     : count == 1 ? "1 key"
                                   : (count == kKeysShown ? "first " : "") + digits(count) + " keys";
   const float y = sheet.heading("Key-value store");
   draw_text(ui.list(), ui.regular(type::kSmall, ui.theme().muted), {area.right(), y}, size, Align::Right);

@@ -100,7 +100,7 @@ class Pattern {
   bool floats() const { return !steps_.empty() && steps_[0].type == Type::Text; }  // it begins with {*}
   std::size_t weight() const {
     return weight_;
-  }                                            // the number of fixed characters that every match contains
+  }  // the number of fixed characters that every match contains
   std::vector<std::string_view> keys() const;  // the whole words among them
   auto fixed_texts() const {
     return mapped(steps_, [](const Step& step) { return std::string_view(step.fixed); });

@@ -133,8 +133,7 @@ void index_rows(RowList& list, const Rank& rank) {
   for (const MessageRow& row : list.rows) {
     for (const Pattern& pattern : row.words) list.choices.push_back({&pattern, &row});
   }
-  sort_by(
-      list.choices, [&](RowList::Choice one) { return rank(*one.row, *one.pattern); }, std::greater());
+  sort_by(list.choices, [&](RowList::Choice one) { return rank(*one.row, *one.pattern); }, std::greater());
   list.index = PatternIndex(mapped(list.choices, &RowList::Choice::pattern));
 }
 
@@ -175,9 +174,8 @@ base::Result<MessageTables> load_message_tables(const std::vector<TableFile>& fi
 }
 
 std::vector<TableFile> built_in_tables() {
-  return mapped(embedded::log_tables::files(), [](const embedded::File& file) {
-    return TableFile{file.name, file.text()};
-  });
+  return mapped(embedded::log_tables::files(),
+                [](const embedded::File& file) { return TableFile{file.name, file.text()}; });
 }
 
 const MessageTables& built_in_message_tables() {

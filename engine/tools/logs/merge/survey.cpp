@@ -32,7 +32,7 @@ struct GroupState {
 };
 
 void count_election(const Event& event, Replica& replica, GroupState& group, StoreView& store) {
-  const auto count = [&](std::uint64_t Tally::*what, TimeUs from_us) {
+  const auto count = [&](std::uint64_t Tally::* what, TimeUs from_us) {
     if (group.view.tally.troubles() == 0) group.view.from_us = from_us;
     if (what != &Tally::won) group.view.until_us = event.time_us;
     ++(group.view.tally.*what);

@@ -21,7 +21,7 @@ template <class Of>
 struct Column {
   const char* title;
   const char* key;  // in JSON
-  std::uint64_t Of::*number;
+  std::uint64_t Of::* number;
 };
 constexpr Column<Tally> kTallyColumns[] = {{"elections won", "elections_won", &Tally::won},
                                            {"failed", "elections_failed", &Tally::failed},
@@ -34,7 +34,7 @@ constexpr Column<StoreView> kStoreColumns[] = {{"starts", "starts", &StoreView::
                                                {"slow syncs", "slow_syncs", &StoreView::slow_syncs},
                                                {"warnings", "warnings", &StoreView::warnings}};
 
-std::string word_of(const History& history, std::string Product::*word, const char* otherwise) {
+std::string word_of(const History& history, std::string Product::* word, const char* otherwise) {
   const std::string& own = products()[history.survey().product].*word;
   return own.empty() ? otherwise : own;
 }

@@ -49,9 +49,8 @@ Cases fall_cases(const History&, const Chronicle& chronicle) {
 }
 
 Cases outage_cases(const History&, const Chronicle& chronicle) {
-  return mapped(chronicle.outages, [](const Outage& outage) {
-    return Case{fact_of(outage), nullptr, &outage};
-  });
+  return mapped(chronicle.outages,
+                [](const Outage& outage) { return Case{fact_of(outage), nullptr, &outage}; });
 }
 
 // A member knows no leader, and no fall explains that: before the first leader term, or while the last seems to go on.

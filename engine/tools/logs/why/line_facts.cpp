@@ -45,7 +45,7 @@ Answer gather(In in, std::span<const Event> events, const MemberList* members = 
 Answer line_is(In in) { return holds(!in.about.lines.empty() && matches(in, *in.about.lines[0])); }
 Answer lines_near(In in) { return gather(in, nearby(in), &in.about.members); }
 // Nearby lines in which a member of the case is on this side: their writer, or the peer that they name.
-Answer lines_with(In in, MemberId Event::*side) {
+Answer lines_with(In in, MemberId Event::* side) {
   Answer all;
   for (const Event& event : nearby(in)) {
     if (is_in(in.about.members, event.*side) && matches(in, event)) join(all, fact_of(in.history, event));

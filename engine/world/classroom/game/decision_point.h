@@ -62,7 +62,7 @@ struct Prompt {
     std::int64_t value = 0;
     std::string label;
   };
-  std::int64_t sim::Choice::*field = nullptr;
+  std::int64_t sim::Choice::* field = nullptr;
   const char* label = "";  // "Your vote"
   std::vector<Option> options;
   // The rest means nothing if the right answer makes this question needless.

@@ -58,7 +58,7 @@ class PromptWriter {
     return options;
   }
 
-  void ask(std::int64_t Choice::*field, const char* label, std::vector<Prompt::Option> options,
+  void ask(std::int64_t Choice::* field, const char* label, std::vector<Prompt::Option> options,
            std::string instead) {
     point_.prompts.push_back(
         {.field = field, .label = label, .options = std::move(options), .instead = std::move(instead)});

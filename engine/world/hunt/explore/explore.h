@@ -29,7 +29,7 @@ inline constexpr std::uint32_t kMaxBudget = 15;
 
 struct BudgetName {
   const char* name;
-  std::uint32_t Budgets::*amount;
+  std::uint32_t Budgets::* amount;
   const char* about;
 };
 inline constexpr BudgetName kBudgetNames[] = {

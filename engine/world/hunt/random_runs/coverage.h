@@ -31,7 +31,7 @@ struct Coverage {
 // The parts of a Coverage, for code that treats them alike.
 struct CoveragePart {
   const char* name;
-  Counts Coverage::*counts;
+  Counts Coverage::* counts;
 };
 inline constexpr CoveragePart kCoverageParts[] = {{"totals", &Coverage::totals},
                                                   {"faults", &Coverage::faults},

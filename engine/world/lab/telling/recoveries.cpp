@@ -80,9 +80,8 @@ std::optional<StoryLine> about_catch_up(const sim::World& world, const raft::Mes
   if (message.type != raft::MessageType::MsgApp || !has_entry(follower, {message.log_term, message.index}))
     return std::nullopt;
   const auto first =
-      std::find_if(message.entries.begin(), message.entries.end(), [&](const raft::Entry& one) {
-        return !has_entry(follower, {one.term, one.index});
-      });
+      std::find_if(message.entries.begin(), message.entries.end(),
+                   [&](const raft::Entry& one) { return !has_entry(follower, {one.term, one.index}); });
   if (first == message.entries.end() || first->index > committed_at(world, leader).last.index)
     return std::nullopt;
   const raft::Index last = message.entries.back().index;

@@ -55,7 +55,7 @@ constexpr std::array<RuleVariant, 19> kRuleVariants{{
     {Rule::FollowerRead, DialectOption::ForwardRequests},
 }};
 
-bool is_on_somewhere(const sim::WorldConfig& cluster, bool sim::WorldConfig::*extension) {
+bool is_on_somewhere(const sim::WorldConfig& cluster, bool sim::WorldConfig::* extension) {
   const auto has_it = [&](const sim::WorldConfig& server) { return server.*extension; };
   return cluster.own.empty() ? has_it(cluster)
                              : std::any_of(cluster.own.begin(), cluster.own.end(), has_it);

@@ -355,12 +355,7 @@ bool is_column(const std::string& key, const std::vector<ServerRow>& servers) {
 // Whether the text is only data for this key: numbers, servers, or signs for "none". Other words are free text.
 bool is_value(const std::string& key, std::string text, const std::vector<ServerRow>& servers) {
   if (mentions(key, kNamedValues) && !has_any(text, " ")) return true;
-  std::replace_if(
-      text.begin(), text.end(),
-      [](char c) {
-        return has_any("()[]{}:=;/", {&c, 1});
-      },
-      ' ');
+  std::replace_if(text.begin(), text.end(), [](char c) { return has_any("()[]{}:=;/", {&c, 1}); }, ' ');
   const Tokens tokens(text);
   return std::all_of(tokens.begin(), tokens.end(), [&](const Token& token) {
     const std::string name = label_of(Tokens(token.text), {}).name;
@@ -387,12 +382,7 @@ std::size_t end_of_value(const Tokens& tokens, std::size_t key, const std::vecto
 
 // No list of suspicious words could be complete, so each word must be known, and each number explained by a word.
 bool is_harmless(std::string remark, const std::vector<ServerRow>& servers) {
-  std::replace_if(
-      remark.begin(), remark.end(),
-      [](char c) {
-        return has_any("()[];!", {&c, 1});
-      },
-      ' ');
+  std::replace_if(remark.begin(), remark.end(), [](char c) { return has_any("()[];!", {&c, 1}); }, ' ');
   const Tokens tokens(base::trimmed(remark, ". "));
   const bool counts_missing = mentions(remark, " missing behind ");
   const bool has_role = mentions(remark, " leader follower candidate ");

@@ -54,11 +54,7 @@ std::optional<std::uint64_t> first_of_ruler(const TextRow& row) {
        at = text.find("--", text.find_first_not_of('-', at)))
     ++lines;
   std::replace_if(
-      text.begin(), text.end(),
-      [](const char& c) {
-        return has_any("-+=<>^#/()[]", {&c, 1});
-      },
-      ' ');
+      text.begin(), text.end(), [](const char& c) { return has_any("-+=<>^#/()[]", {&c, 1}); }, ' ');
   std::vector<std::uint64_t> numbers;
   bool is_named = false;
   for (const Token& token : Tokens(text)) {
