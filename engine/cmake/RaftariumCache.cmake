@@ -1,8 +1,9 @@
 # ccache, if it is installed, set up so that checkouts in different folders share their results. CCACHE_DISABLE=1 in the
 # environment builds without it. A compiler launcher that the user has chosen is left alone.
 #
-# Three things would tie a result to its folder:
+# Four things would tie a result to its folder:
 #   - paths in the command and in the preprocessor's output: ccache makes them relative (CCACHE_BASEDIR)
+#   - the date of a compiler in the checkout's build/tools: its version counts instead (CCACHE_COMPILERCHECK)
 #   - __FILE__ and debug information: the compiler drops the root (-ffile-prefix-map)
 #   - paths that tests get as macros: raftarium_drop_root() makes them relative, and tests run in the root
 # Precompiled headers would too, so only unity builds are cached, which have none (RaftariumPrecompiled.cmake).
@@ -15,7 +16,9 @@ if(PROJECT_IS_TOP_LEVEL AND RAFTARIUM_UNITY AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   mark_as_advanced(RAFTARIUM_CCACHE)
   if(RAFTARIUM_CCACHE)
     set(RAFTARIUM_CACHED ON)
-    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${RAFTARIUM_CCACHE})
+    set(_compiler ${CMAKE_SYSTEM_NAME}-${CMAKE_CXX_COMPILER_ID}-${CMAKE_CXX_COMPILER_VERSION}-${EMSCRIPTEN_VERSION})
+    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+      CCACHE_COMPILERCHECK=string:${_compiler}-${CMAKE_SYSTEM_PROCESSOR} ${RAFTARIUM_CCACHE})
     set(CMAKE_C_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})
     add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=)
     # pcg-cpp expands both in a function that we never call. Every unit that includes it would miss the cache.

@@ -3,12 +3,10 @@
 import re
 import subprocess
 
-import pytest
-
 from source import CPP, without_comments
 
-# clang-tidy checks C++ files that were added after this release.
-TIDY_SINCE = "77d798a"
+# clang-format and clang-tidy check C++ files that were added after this release.
+CPP_SINCE = "77d798a"
 # shellcheck and mypy check files that were added after this release.
 SCRIPTS_SINCE = "e25f666d"
 # The suite tidy-new checks files whose code has changed since this commit. It has passed that suite itself.
@@ -47,13 +45,6 @@ def added_since(root, commit):
             old.remove(before)
             old.add(after)
     return [path for _, _, path in _changes(ends.stdout) if path not in old]
-
-
-def added_or_skip(root, commit):
-    added = added_since(root, commit)
-    if added is None:
-        pytest.skip(f"only files added after commit {commit} are checked, and this tree lacks that history")
-    return added
 
 
 def _code(text):

@@ -9,7 +9,7 @@ import pytest
 
 import history
 import tools
-from source import CPP, ROOT, read_tree, write_tree
+from source import CPP, read_tree, write_tree
 
 
 def lint(tree, *command):
@@ -41,13 +41,14 @@ def mypy(tree, added, build):
 
 
 @pytest.fixture(scope="module")
-def added():
-    return history.added_or_skip(ROOT, history.SCRIPTS_SINCE)
+def added(added_since):
+    return added_since(history.SCRIPTS_SINCE)
 
 
-def test_clang_format():
-    program = tools.version_14("clang-format") or pytest.skip("clang-format 14 is not installed")
-    found = lint(read_tree(), program, "--dry-run", "--Werror", "--ferror-limit=1", *read_tree().paths(endings=CPP))
+def test_clang_format(added_since):
+    program = tools.clang_tool("clang-format") or pytest.skip("clang-format 22 is not installed")
+    paths = sorted(added_since(history.CPP_SINCE).intersection(read_tree().paths(endings=CPP)))
+    found = lint(read_tree(), program, "--dry-run", "--Werror", "--ferror-limit=1", *paths)
     assert not found, found
 
 

@@ -6,13 +6,12 @@ RAFTARIUM_TIDY_ONLY=TEXT limits them to paths that contain the text.
 
 import json
 import os
-import shutil
 
 import pytest
 
 import history
 import tools
-from source import CPP, ROOT, read_tree, write_tree
+from source import CPP, read_tree, write_tree
 
 ALL = bool(os.environ.get("RAFTARIUM_TIDY_ALL"))
 MAX_SOURCES_ALONE = 40  # without --long; those that changed last
@@ -35,20 +34,17 @@ def paths():
 
 @pytest.fixture
 def tidy():
-    """Newer versions report more than the configuration accounts for, so only the suite tidy accepts them."""
-    program = tools.version_14("clang-tidy") or (ALL and shutil.which("clang-tidy"))
-    if not program:
-        pytest.skip("clang-tidy 14 is not installed")
-    return lambda database, paths: tools.tidy(database, paths, program)
+    program = tools.clang_tool("clang-tidy") or pytest.skip("clang-tidy 22 is not installed")
+    return lambda database, paths, exempt=(): tools.tidy(database, paths, program, exempt)
 
 
 def assert_clean(found):
     assert not found, "\n".join(dict.fromkeys(found.values()))
 
 
-def test_clang_tidy(tidy, database, paths):
-    chosen = database.commands if ALL else history.added_or_skip(ROOT, history.TIDY_SINCE)
-    assert_clean(tidy(database, [path for path in paths if path in chosen]))
+def test_clang_tidy(tidy, database, paths, added_since):
+    exempt = set(read_tree().paths(endings=CPP)) - added_since(history.CPP_SINCE)
+    assert_clean(tidy(database, paths, exempt))
 
 
 def test_sources_compile_by_themselves(database, paths, long):
@@ -63,7 +59,7 @@ if ALL:
 
 def small_database(folder, sources):
     tree = write_tree(folder, {**sources, ".clang-tidy": read_tree()[".clang-tidy"]})
-    commands = [{"directory": str(folder), "file": path, "arguments": ["c++", "-std=c++20", f"-I{folder}", "-c", path]}
+    commands = [{"directory": str(folder), "file": path, "arguments": ["c++", "-std=c++23", f"-I{folder}", "-c", path]}
                 for path in tree.paths(endings=(".cpp",))]
     (folder / "compile_commands.json").write_text(json.dumps(commands), encoding="utf-8")
     return tools.Database(tree, folder)
@@ -105,6 +101,15 @@ def test_findings_of_clang_tidy_are_reported(tidy, assert_reports):
         sources[f"viz/{name}.cpp"] = "namespace {\nint count() { return 1; }\n}\nint %s() { return count(); }\n" % name
     fixed = {"viz/bad.cpp": fine.replace("f(", "g("), "viz/a_worse.cpp": fine.replace("f(", "h(")}
     assert_reports(tidy, sources, fixed)
+
+
+def test_an_exempt_header_is_not_reported_but_the_new_source_that_includes_it_is(tidy, assert_reports):
+    old = "#include <algorithm>\n#include <vector>\n" \
+          "inline void order(std::vector<int>& all) { std::sort(all.begin(), all.end()); }\n"
+    new = '#include "viz/old.h"\nvoid turn(std::vector<int>& all) { %s; }\n'
+    assert_reports(lambda database, paths: tidy(database, paths, {"viz/old.h"}),
+                   {"viz/old.h": old, "viz/new.cpp": new % "std::reverse(all.begin(), all.end())"},
+                   {"viz/new.cpp": new % "std::ranges::reverse(all)"})
 
 
 def test_a_clean_file_is_known_in_another_checkout_until_its_header_changes(tmp_path):

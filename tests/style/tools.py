@@ -26,9 +26,9 @@ def _version(tool):
     return subprocess.run([tool, "--version"], capture_output=True, text=True).stdout
 
 
-def version_14(tool):
-    """Returns the name of version 14 of a clang tool, or None. Each version formats and reports differently."""
-    return next((name for name in (f"{tool}-14", tool) if shutil.which(name) and "version 14." in _version(name)), None)
+def clang_tool(tool):
+    """Returns the name of version 22 of a clang tool, or None. Each version formats and reports differently."""
+    return next((name for name in (f"{tool}-22", tool) if shutil.which(name) and "version 22." in _version(name)), None)
 
 
 def _lines(text, most=40):
@@ -184,19 +184,22 @@ def _blocks(text):
     return re.split(r"^(?=[^\s:]+:\d+:\d+: (?:warning|error): )", text, flags=re.MULTILINE)
 
 
-def _tidy_said(result):
-    """Drops findings that exist only because the sources are included in one file."""
+def _tidy_said(result, exempt):
+    """Drops findings in the files `exempt`, and those that exist only because the sources are included in one file."""
     blocks = _blocks(result.stdout)
     gathered = r"[^:]+\.cxx:.*\[bugprone-suspicious-include\b|[^:]+\.cpp:.*\[google-global-names-in-headers\b"
-    rest = [block for block in blocks if block.strip() and not re.match(gathered, block)]
+    rest = [block for block in blocks if block.strip() and not re.match(gathered, block)
+            and (os.path.normpath(block.partition(":")[0]) not in exempt or "[clang-diagnostic-error" in block)]
     if not rest and len(blocks) == 1 and result.returncode != 0:
         return _why(result)
     return "".join(rest).strip()
 
 
-def tidy(database, files, clang_tidy):
-    """Checks the sources among `files`, and the headers that none of these includes."""
+def tidy(database, files, clang_tidy, exempt):
+    """Checks the sources among `files`, and the headers that none of these includes, except for the `exempt` files."""
     tree = database.tree
+    files = [path for path in files if path not in exempt]
+    exempt = {os.path.join(tree.root, path) for path in exempt}
     chosen = [path for path in files if path in database.commands]
     seen = database.closure(chosen)
     chosen += [path for path in files if path.endswith(".h") and path not in seen and database.home(path)]
@@ -210,7 +213,7 @@ def tidy(database, files, clang_tidy):
         commands = [(program + words, directory) for words, directory in (_gathered(database, g) for g in groups)]
         again = []
         for paths, result in zip(groups, _run_all(commands, database.jobs)):
-            clash, text = _clashes(tree, paths, _tidy_said(result))
+            clash, text = _clashes(tree, paths, _tidy_said(result, exempt))
             again += clash
             for path in (path for path in paths if path not in clash):
                 about = [b for b in _blocks(text) if path in b or not any(other in b for other in paths)]
