@@ -38,7 +38,7 @@ count_cases() { python3 tests/count_cases.py "$status" "${reports[@]}"; }
 
 run_suites() {
   local suites=() otherwise=$default_suites configuration=named packages=$packages_tests began=$SECONDS suite status=0
-  local early=() later=() reports=() is_brief=''
+  local early=() later=() reports=() is_brief='' preset
   local all="$default_suites $full_suites $long_suites $named_suites"
   for suite in "$@"; do
     case $suite in
@@ -68,6 +68,11 @@ run_suites() {
   if [[ " ${suites[*]} " == *" fresh "* ]]; then packages+=" $packages_fresh"; fi
   # shellcheck disable=SC2086
   need $packages_native $packages
+  for preset in debug o3 wasm page windows asan tsan clang; do # CTest configures these
+    if [[ "$packages_native $packages " == *" $(compiler_of $preset)"[[:space:]]* ]]; then
+      notice_compiler $preset
+    fi
+  done
   # The packages are installed now, so a suite that lacks its compiler must not pass as skipped.
   export RAFTARIUM_REQUIRE_TOOLS=${RAFTARIUM_REQUIRE_TOOLS-1}
   if [ -z "${CCACHE_DISABLE:-}" ] && command -v ccache >/dev/null; then

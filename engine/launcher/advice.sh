@@ -14,8 +14,10 @@ Unable to locate package|has no installation candidate
 Unmet dependencies|unmet dependencies|held broken packages
   Installed packages conflict with these. Run "sudo apt-get --fix-broken install", and then this command again.
 Failed to fetch compiler version
-  Emscripten does not start. Run "em++ -v" to see why, and reinstall it or activate your emsdk again.
-Failed to fetch [a-z+]+:|Unable to fetch|could not be fetched
+  Emscripten does not start. Delete the folder build/tools, or activate your emsdk again.
+PackagesNotFound|nothing provides|does not exist .perhaps a typo
+  conda-forge lacks a tool for this system. Install it yourself (see assets/docs/systems.md), and put it on PATH.
+Failed to fetch [a-z+]+:|Unable to fetch|could not be fetched|Download error|CondaHTTPError|CondaSSLError
   A download failed. Check your network and proxy, and run this command again.
 Could not get lock
   Another program still holds the lock of the package manager. Run this command again once it has finished.

@@ -15,17 +15,44 @@ looked() {
   done
 }
 
+# compiler_of PRESET: prints the package of its compiler.
+compiler_of() {
+  case $1 in
+    wasm | page) echo emscripten ;;
+    windows) echo g++-mingw-w64-x86-64-posix ;;
+    asan | tsan | clang) echo clang-22 ;;
+    *) echo g++ ;;
+  esac
+}
+
+# notice_compiler PRESET: deletes its folder if that was configured with another compiler, or before the checkout moved.
+# CMake would keep the old compiler, and ninja its objects.
+notice_compiler() {
+  local package compiler path current folder=build/$1
+  package=$(compiler_of "$1")
+  compiler=$(program_of "$package")
+  if [ "$package" = g++ ]; then compiler=${CXX:-$compiler}; fi
+  path=$(type -P "$compiler" || type -P "${compiler%% *}") || return 0 # CXX may have arguments
+  # shellcheck disable=SC2086
+  current="$PWD $path $({ "$compiler" --version || $compiler --version; } 2>/dev/null </dev/null | sed -n 1p)"
+  if grep -qsxF -- "$current" "$folder/compiler.txt"; then return 0; fi
+  # A folder without the record was configured by hand or by an older launcher.
+  if [ -f "$folder/CMakeCache.txt" ] && { [ -f "$folder/compiler.txt" ] ||
+    ! grep -qF "=$path" "$folder/CMakeCache.txt"; }; then
+    tell "The compiler is now $path, so $folder is built afresh."
+    rm -rf "$folder"
+  fi
+  mkdir -p "$folder"
+  echo "$current" >"$folder/compiler.txt"
+}
+
 # configure PRESET
 configure() {
   local packages status=0
   make_log_folder
+  notice_compiler "$1"
   if looked "$1"; then return 0; fi
   read -ra packages <<<"$(packages_of "$1")"
-  # Only the first time: a configured build keeps its compiler, whatever CXX says later.
-  if [ ! -f "build/$1/build.ninja" ]; then
-    check_programs "${packages[@]}"
-    check_versions "${packages[@]}"
-  fi
   step "configure $1" cmake --preset "$1" || status=$?
   if ((status != 0)); then
     has_apt || name_packages "${packages[@]}"

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Installs missing packages with apt. On other systems it only names them.
+# Installs missing packages with apt, and the tools that apt lacks from conda-forge. Without apt it names the packages.
+# shellcheck disable=SC2154  # tools.sh sets `tool_links`
 
 has_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
 
@@ -55,23 +56,50 @@ on_path() {
   found=$(command -v "$1") && [[ $found != */mnt/[a-z]/* ]]
 }
 
-# there_already PACKAGE: true if its program is installed, even if it did not come from Debian.
+# there_already PACKAGE: true if its program is installed or comes with Node.js, so Debian's is not needed.
 there_already() {
   case $1 in
-    nodejs) on_path node ;;
-    cmake | npm | esbuild | mkdocs) on_path "$1" ;;
-    ninja-build) on_path ninja ;;
-    g++) [ -n "${CXX:-}" ] ;;
-    emscripten) on_path em++ ;;
+    npm) on_path npm || [[ " ${from_conda[*]-} " == *" nodejs "* ]] ;;
+    mkdocs) on_path mkdocs ;;
     'chromium|chromium-browser') on_path google-chrome ;;
     *) false ;;
   esac
 }
 
-# choose PACKAGE...: sets `chosen` to the packages to install. Optional ones that apt does not know are left out.
+# apt_version PACKAGE: prints the version that apt would install, if it knows one. apt-cache takes an unknown name for a
+# regular expression, so that "g++-16" finds other packages.
+apt_version() {
+  { apt-cache show --no-all-versions "$1" 2>/dev/null || true; } |
+    awk -v wanted="$1" '$1 == "Package:" { name = $2 } $1 == "Version:" && name == wanted { print $2 }'
+}
+
+# Divides the caller's `tools` into `from_apt`, which has the packages' names, and `from_conda`.
+divide_tools() {
+  local package name found
+  from_apt=() from_conda=()
+  for package in ${tools[@]+"${tools[@]}"}; do
+    for name in "$package" "${package/%g++/g++-16}"; do
+      found=$(apt_version "$name")
+      if [[ -n $found && $installed != *" $name "* ]] && is_new_enough "$package" "$found"; then
+        from_apt+=("$name")
+        continue 2
+      fi
+    done
+    from_conda+=("$package")
+  done
+}
+
+# choose PACKAGE...: adds those that are not installed to `chosen`. Optional ones that apt does not know are left out.
 choose() {
-  local package name known
-  chosen=()
+  local package name known missing=()
+  for package in "$@"; do
+    for name in ${package//|/ }; do
+      if [[ $installed == *" $name "* ]]; then continue 2; fi
+    done
+    there_already "$package" || missing+=("$package")
+  done
+  ((${#missing[@]} > 0)) || return 0
+  set -- "${missing[@]}"
   # apt-cache fails if it knows none of them.
   # shellcheck disable=SC2048,SC2086
   known=" $({ apt-cache show --no-all-versions ${*//|/ } 2>/dev/null || true; } |
@@ -87,35 +115,60 @@ choose() {
   done
 }
 
-# need PACKAGE...: installs what is missing.
-need() {
-  local missing=() chosen=() installed package name
-  if ! has_apt; then
-    by_hand "$@"
-    return 0
-  fi
+can_be_root() {
+  [ "$(id -u)" != 0 ] || return 0
+  # `sudo -v` asks for a password unless all of the user's rules need none, and users of cloud images have none.
+  command -v sudo >/dev/null && { sudo -n true 2>/dev/null || sudo -v; }
+}
+
+# install_with_apt PACKAGE...: installs those that are missing, and those of the caller's `tools` that are new enough.
+install_with_apt() {
+  local installed chosen=() from_apt from_conda package
   installed=" $(dpkg-query -W -f '${db:Status-Abbrev}${Package}\n' | sed -n 's/^ii *//p' | tr '\n' ' ') "
-  for package in "$@"; do
-    if [[ " ${missing[*]-} " == *" $package "* ]] || there_already "$package"; then continue; fi
-    for name in ${package//|/ }; do
-      if [[ $installed == *" $name "* ]]; then continue 2; fi
-    done
-    missing+=("$package")
+  divide_tools
+  choose "$@"
+  ((${#chosen[@]} + ${#from_apt[@]} > 0)) || return 0
+  # Stops before it asks for a password, if it is already clear that apt's tools are too old.
+  for package in ${from_conda[@]+"${from_conda[@]}"}; do
+    [ -z "$(apt_version "$package")" ] || check_conda "${from_conda[@]}"
   done
-  ((${#missing[@]} == 0)) && return 0
-  choose "${missing[@]}"
-  ((${#chosen[@]} == 0)) && return 0
-  check_versions "$@"
-  if [ "$(id -u)" != 0 ]; then
-    # `sudo -v` asks for a password unless all of the user's rules need none, and users of cloud images have none.
-    { command -v sudo >/dev/null && { sudo -n true 2>/dev/null || sudo -v; }; } ||
-      fail "packages are missing, and sudo is not available. Run this as root: apt-get install ${chosen[*]}"
+  if ! can_be_root; then
+    ((${#chosen[@]} > 0)) || return 0 # conda-forge has all the tools
+    fail "packages are missing, and sudo is not available. Run this as root: apt-get install ${chosen[*]}"
   fi
   step "apt-get update" update_lists
   # Again, because apt knows no packages before its first update.
-  check_versions "$@"
-  choose "${missing[@]}"
-  ((${#chosen[@]} == 0)) && return 0
+  divide_tools
+  ((${#from_conda[@]} == 0)) || check_conda "${from_conda[@]}"
+  chosen=(${from_apt[@]+"${from_apt[@]}"})
+  choose "$@"
+  ((${#chosen[@]} > 0)) || return 0
   tell "Installing ${chosen[*]}"
   step "apt-get install" apt install -y --no-install-recommends "${chosen[@]}"
+}
+
+# need PACKAGE...: installs what is missing, and puts the tools among them on PATH.
+need() {
+  local package seen=' ' tools=() others=() lacking=()
+  use_tool_links
+  for package in "$@"; do
+    [[ $seen != *" $package "* ]] || continue
+    seen+="$package "
+    if ! tool_row "$package"; then
+      others+=("$package")
+    elif ! find_tool "$package"; then
+      tools+=("$package")
+    fi
+  done
+  if has_apt; then
+    install_with_apt ${others[@]+"${others[@]}"}
+  elif [[ ${#tools[@]} != 0 && $(uname -s) != Linux ]]; then
+    name_packages "$@"
+  else
+    by_hand "$@"
+  fi
+  for package in ${tools[@]+"${tools[@]}"}; do find_tool "$package" || lacking+=("$package"); done
+  ((${#lacking[@]} == 0)) || install_from_conda "${lacking[@]}"
+  # An activated emsdk's settings do not fit the Emscripten that replaces it.
+  if [ -e "$tool_links/em++" ] && [ -d build/tools/emscripten ]; then unset EM_CONFIG EM_CACHE; fi
 }

@@ -2,24 +2,25 @@
 # The packages that each part needs, and their names on each system.
 # shellcheck disable=SC2034  # the commands and the test suites use the lists
 
-# By Debian's names. "a|b" means the first one that exists; "a|" is optional.
+# By Debian's names. "a|b" means the first one that exists; "a|" is optional. tools.sh has the tools' versions.
+# gcc and libc6-dev bring binutils, and compile Snowball's compiler, which runs during every build.
 packages_common="cmake ninja-build nlohmann-json3-dev libcli11-dev libpcg-cpp-dev fonts-inter fonts-jetbrains-mono
-  libutfcpp-dev ca-certificates git"
+  libutfcpp-dev ca-certificates git gcc libc6-dev"
 packages_native="$packages_common g++ libasio-dev zlib1g-dev libmd4c-dev doctest-dev libglfw3-dev libgl1-mesa-dev
   libegl-dev libpng-dev libcgif-dev libdbus-1-dev libfontconfig-dev libfreetype-dev pkg-config python3 libstdc++6"
-# gcc and libc6-dev compile Snowball's compiler, which runs during the build.
-packages_page="$packages_common gcc libc6-dev emscripten nodejs esbuild"
+packages_page="$packages_common emscripten nodejs esbuild python3"
 packages_web="$packages_page doctest-dev python3-fonttools"
 packages_manual="mkdocs python3-markdown-it python3-pygments"
-packages_windows="$packages_common g++ g++-mingw-w64-x86-64-posix mingw-w64-x86-64-dev python3-fonttools"
+# The last two have the licences of MinGW-w64's libraries.
+packages_windows="$packages_common python3-fonttools g++-mingw-w64-x86-64-posix mingw-w64-common gcc-mingw-w64-base"
 packages_fresh="debootstrap debian-archive-keyring"
 packages_wine="wine wine64"
-packages_clang="clang-14|clang libclang-rt-14-dev|libclang-rt-dev"
+packages_clang="clang-22 libclang-rt-22-dev| lld-22|"
 packages_tests="python3-pytest python3-jsonschema"
 packages_visit="$packages_web chromium|chromium-browser npm"
 packages_full="$packages_tests $packages_visit $packages_manual $packages_windows $packages_clang
-  clang-format-14| flake8 mypy shellcheck
-  clang-tidy-14|clang-tidy xvfb xdotool imagemagick libgl1-mesa-dri libegl-mesa0 nginx-light firefox-esr| etcd-server|
+  clang-format-22 flake8 mypy shellcheck
+  clang-tidy-22 xvfb xdotool imagemagick libgl1-mesa-dri libegl-mesa0 nginx-light firefox-esr| etcd-server|
   etcd-client| dbus-daemon|dbus python3-jeepney x11-utils desktop-file-utils fonts-wqy-microhei
   apache2-bin iproute2 parallel rsync ccache strace curl webkit2gtk-driver|"
 
@@ -46,7 +47,8 @@ other_names="
   g++                         gcc-c++                      gcc                 -
   libstdc++6                  libstdc++-static             -                   -
   g++-mingw-w64-x86-64-posix  mingw64-gcc-c++              mingw-w64-gcc       -
-  mingw-w64-x86-64-dev        mingw64-winpthreads-static   -                   -
+  mingw-w64-common            mingw64-winpthreads-static   -                   -
+  gcc-mingw-w64-base          -                            -                   -
   ninja-build                 ninja-build                  ninja               ninja
   nlohmann-json3-dev          json-devel                   nlohmann-json       nlohmann-json
   libutfcpp-dev               -                            -                   -
@@ -82,10 +84,11 @@ other_names="
   mkdocs                      mkdocs                       -                   -
   python3-markdown-it         python3-markdown-it-py       -                   -
   python3-pygments            python3-pygments             -                   -
-  clang-14                    clang                        clang               -
-  clang-format-14             clang-tools-extra            clang               -
-  clang-tidy-14               clang-tools-extra            clang               -
-  libclang-rt-14-dev          compiler-rt                  compiler-rt         -
+  clang-22                    clang                        clang               -
+  clang-format-22             clang-tools-extra            clang               -
+  clang-tidy-22               clang-tools-extra            clang               -
+  libclang-rt-22-dev          compiler-rt                  compiler-rt         -
+  lld-22                      lld                          lld                 -
   xvfb                        xorg-x11-server-Xvfb         xorg-server-xvfb    -
   imagemagick                 ImageMagick                  imagemagick         -
   nginx-light                 nginx                        nginx               -

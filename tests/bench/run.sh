@@ -8,6 +8,7 @@ bench_against=
 
 # Checks for a peer or a tool without installing it.
 has() { command -v "$1" >/dev/null; }
+has_emscripten() { find_tool emscripten && find_tool nodejs; }
 
 # The --peer options, one for each rival of a benchmark.
 peers=()
@@ -46,11 +47,11 @@ canonical() {
 
 # wasm NAME: adds the same benchmark as WebAssembly, run by node.
 wasm() {
-  if has em++ && has node; then
+  if has_emscripten; then
     build wasm "raftarium-bench-$1" >&2 || return 0
     peers+=(--peer "WebAssembly=node build/wasm/bin/raftarium-bench-$1.js --once")
   else
-    say "Without WebAssembly, for want of: em++ and node" >&2
+    say "Without WebAssembly, for want of: the tools that ./raftarium web installs" >&2
   fi
 }
 
@@ -78,11 +79,11 @@ bench_measure() {
 }
 
 bench_whatif() {
-  if has em++ && has node; then
+  if has_emscripten; then
     build wasm raftarium-bench-whatif >&2 || return 1
     node build/wasm/bin/raftarium-bench-whatif.js "${bench_json[@]}"
   else
-    say "Natively, for want of: em++ and node" >&2
+    say "Natively, for want of: the tools that ./raftarium web installs" >&2
     build/release/bin/raftarium-bench-whatif "${bench_json[@]}"
   fi
 }
@@ -110,12 +111,12 @@ bench_viz() {
   local status=0
   earlier viz
   build/release/bin/raftarium-bench-viz "${bench_json[@]}" "${peers[@]}" || status=1
-  if has em++ && has node; then
+  if has_emscripten; then
     build wasm raftarium-bench-viz >&2 || return 1
     ((${#bench_json[@]})) || say && say "The same as WebAssembly, under node:" >&2
     node build/wasm/bin/raftarium-bench-viz.js "${bench_json[@]}" || status=1
   else
-    say "WebAssembly beside it: em++ and node are missing" >&2
+    say "WebAssembly beside it: the tools that ./raftarium web installs are missing" >&2
   fi
   if has Xvfb && has xdotool && has pytest; then
     build release raftarium-desktop >&2 || return 1
@@ -128,7 +129,7 @@ bench_viz() {
 }
 
 bench_page() {
-  if ! has em++ || ! has npm || ! has chromium; then
+  if ! has_emscripten || ! has npm || ! has chromium; then
     say "The page in a browser: em++, npm and chromium are needed" >&2
     return 0
   fi

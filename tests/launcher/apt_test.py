@@ -11,7 +11,7 @@ import subprocess
 import pytest
 
 pytestmark = pytest.mark.skipif(not shutil.which("apt-get"), reason="there is no apt")
-PACKAGE = "clang-format-14"  # all that `format` needs
+PACKAGE = "python3"  # all that `format` needs besides its tool
 
 
 @pytest.fixture
@@ -33,10 +33,7 @@ APT::Sandbox::User "{pwd.getpwuid(os.getuid()).pw_name}";
     place.environment["APT_CONFIG"] = str(folder / "apt.conf")
     place.remove("apt-cache", "apt-get")
     place.tool("dpkg", 'case "$*" in *--unpack*) echo "$*" >>$0.log; esac')
-    place.tool(PACKAGE, "echo version 14.0.6")
-    place.tool("git", "")
-    # apt without lists knows no package, and the launcher leaves out optional ones that it does not know.
-    subprocess.run(["apt-get", "update"], env=place.environment, check=True, capture_output=True)
+    place.tool(PACKAGE, "")
     return folder
 
 

@@ -97,7 +97,7 @@ def test_the_zip_for_windows_is_built_and_named(place):
     place.tool("apt-get", 'echo "$*" >>$0.log')
     done = place.call("package", "--windows")
     assert done.returncode == 0 and done.stdout.endswith(f"  {place.repository / made}\n"), done
-    assert "g++-mingw-w64-x86-64-posix" in place.called("apt-get")[1].split(), place.called("apt-get")
+    assert "mingw-w64-common" in place.called("apt-get")[1].split(), place.called("apt-get")
     assert place.call("build", "windows").returncode == 0
     assert [line for line in place.called("cmake") if "--build" in line] == [
         "--build build/windows --target raftarium-zip", "--build build/windows --target all"], place.called("cmake")
@@ -141,7 +141,7 @@ def test_every_command_has_help_without_side_effects(place):
     (place.repository / "tests").mkdir()
     for name in ("suites.sh", "suites.cmake"):
         shutil.copy(ROOT / "tests" / name, place.repository / "tests")
-    tools = ("cmake", "apt-get", "dpkg-query", "clang-format-14", "node", "git")
+    tools = ("cmake", "apt-get", "dpkg-query", "python3", "node", "git")
     for tool in tools:
         place.tool(tool, 'echo "$*" >>$0.log')
     names = set(re.findall(r"^  \./raftarium ([a-z]+)", place.call("help").stdout, re.M))
@@ -183,24 +183,24 @@ echo '{HELD}' >&2; exit 100""")
 
 
 def test_available_packages_replace_missing_ones(place):
-    """As on a newer Debian, whose compilers have other names: installs the first known one, or none."""
-    place.tool("apt-cache", 'shift 2; printf "Package: %s\\n" "$@" | grep -v -e fonts-inter -e "-14$"')
+    """As on Ubuntu, whose browser has another name: installs the first known one, or none."""
+    place.isolate()
+    place.add_suites()
+    place.tool("apt-cache", 'shift 2; printf "Package: %s\\n" "$@" | grep -v -e fonts-inter -e "chromium$" -e etcd')
     place.tool("apt-get", 'echo "$*" >>$0.log')
-    done = place.call("build", "clang")
+    assert place.call("test", "--all").returncode == 0
     installed = place.called("apt-get")[1].split()
-    assert "clang" in installed and "clang-14" not in installed, installed
+    assert "chromium-browser" in installed and not {"chromium", "etcd-server"} & set(installed), installed
     assert "fonts-inter" in installed, installed  # required, so that apt reports why it is missing
-    assert done.stdout == "", done
 
 
 def test_an_optional_package_that_does_not_exist_is_skipped(place):
     """Its absence does not fail the command if nothing else is missing."""
     place.tool("apt-cache", "exit 100")  # knows no package
     place.tool("apt-get", 'echo "$*" >>$0.log')
-    place.tool("clang-format-14", "echo version 19.1.7")
-    done = place.call("format")
-    assert done.returncode == 2 and "clang-format 14 is required" in done.stderr, done
-    assert place.called("apt-get") == [], place.called("apt-get")
+    place.tool("dpkg-query", 'bash -c \'. engine/launcher/packages.sh; printf "ii %s\\n" $packages_native\'')
+    done = place.call("build", "clang")
+    assert done.returncode == 0 and place.called("apt-get") == [], done
 
 
 def test_newly_installed_tools_are_found(place):

@@ -1,13 +1,10 @@
 """The launcher on systems other than Debian 12. The systems are made of stand-ins."""
 
 import re
-import shutil
 
 import pytest
 from place import ROOT
 
-# The only tools that the launcher may call on every system.
-PORTABLE = "bash cat cut dirname env find grep id mkdir nice rm sleep sort tail tee touch tr".split()
 # What bash 3.2 or BSD's tools lack.
 NOT_ON_MACOS = {
     r"\$\{\w+(,|\^|@[A-Za-z])": "case conversion and ${name@...} need bash 4",
@@ -16,37 +13,19 @@ NOT_ON_MACOS = {
     r"\b(nproc|tac|realpath|timeout|sha256sum|stat)\b": "a GNU tool",
     r"\b(readlink -[fme]|sed -[irz]|sort -V|grep -\w*P|xargs -[rd]|date -d|(tail|head|cp|mktemp) --|paste )": "GNU's",
 }
-OLD = {"cmake": "3.22.1-1ubuntu1.22.04.2", "g++": "4:11.2.0-1ubuntu1", "emscripten": "3.1.5~dfsg-3ubuntu1",
-       "nodejs": "12.22.9~dfsg-1ubuntu3"}
 
 
 def become(place, kernel, *programs):
-    """Leaves only stand-ins and portable tools on PATH, and no configured build."""
-    place.environment["PATH"] = str(place.tools)
-    for name in PORTABLE:
-        if not (place.tools / name).exists():
-            (place.tools / name).symlink_to(shutil.which(name))
-    (place.tools / "awk").symlink_to(shutil.which("original-awk") or shutil.which("awk"))  # the first is macOS's
-    place.tool("sed", f'exec {shutil.which("sed")} --posix "$@"')
-    place.tool("uname", f"echo {kernel}")
+    place.isolate(kernel)
     place.remove("apt-get", "dpkg-query")
     for name in programs:
         place.tool(name, 'echo "$*" >>$0.log')
     place.tool("cmake", 'echo "$*" >>$0.log')
-    (place.repository / "build/release/build.ninja").unlink()
 
 
 def become_a_mac(place):
     become(place, "Darwin", "brew", "xcode-select")
-    place.tool("c++", "", "Apple clang version 15.0.0 (clang-1500.3.9.4)")
-
-
-def become_ubuntu_22_04(place, needs_update):
-    become(place, "Linux", "apt-get", "dpkg-query")
-    place.remove("cmake", "c++", "em++", "node")
-    versions = "".join(f"{name}) echo 'Version: {version}';; " for name, version in OLD.items())
-    place.tool("apt-cache", ("[ -f ${0%/*}/apt-get.log ] || exit 100\n" if needs_update else "") +
-               f'shift 2; for name; do echo "Package: $name"; case $name in {versions}esac; done')
+    place.tool("c++", "", "Apple clang version 17.0.0 (clang-1700.0.13.3)")
 
 
 def test_the_scripts_use_nothing_that_macos_lacks():
@@ -101,13 +80,13 @@ def test_a_bare_mac_is_told_homebrews_packages(place):
     place.remove("cmake", "ninja", "em++", "node", "esbuild")
     common = "  brew install cmake ninja nlohmann-json cli11"
     for words, more, missing in ((["web"], "emscripten node esbuild doctest fonttools",
-                                  "cmake, ninja, em++, node, esbuild"),
-                                 (["desktop"], "md4c doctest glfw libpng cgif sdl3", "cmake, ninja")) * 2:
+                                  "cmake 4.4, ninja, em++ 4, node 26, esbuild"),
+                                 (["desktop"], "md4c doctest glfw libpng cgif sdl3", "cmake 4.4, ninja")) * 2:
         done = place.call(*words)
         lines = done.stderr.splitlines()
         assert done.returncode == 2 and lines.count(f"{common} {more}") == 1, done
         assert f"{common} {more}\n" in (ROOT / "assets/docs/systems.md").read_text(), "the manual has other packages"
-        assert lines[-1] == f"raftarium: not installed, or not on PATH: {missing}", done
+        assert lines[-1] == f"raftarium: needed, but missing or too old: {missing}", done
         assert "brew.sh" not in done.stderr and "xcode-select" not in done.stderr, done
     place.remove("brew", "xcode-select", "mkdocs")
     said = place.call("web", "--release", "site").stderr
@@ -161,43 +140,3 @@ def test_wsl_does_not_take_the_npm_of_windows(place, folder, is_installed):
     place.environment["PATH"] += f":{place.tools / folder}"
     assert place.call("package", "--npm").returncode == 0
     assert ("npm" in place.called("apt-get")[-1].split()) == is_installed, place.called("apt-get")
-
-
-def test_old_versions_in_apt_are_named_before_anything_is_installed(place):
-    become_ubuntu_22_04(place, needs_update=False)
-    cmake = "CMake 4.4 or newer is needed, but apt would install version 3.22.1.\n  Get it from https://cmake.org"
-    for words, parts in ((["desktop"], [cmake, "g++ 16 or newer is needed, but apt would install version 11.2.0."]),
-                         (["film"], [cmake, "CC=gcc-16 CXX=g++-16"]), (["grade", "--gradescope", "x"], [cmake]),
-                         (["web"], [cmake, "Emscripten 3.1.6 or newer", "Node.js 26 or newer"])):
-        done = place.call(*words)
-        assert done.returncode == 2 and all(part in done.stderr for part in parts), done
-    assert place.called("apt-get") == [], place.called("apt-get")
-    # The remedies work.
-    place.tool("cmake", "", "cmake version 4.10.0")
-    place.tool("g++-16", "", "g++-16 (Ubuntu 16.1.0-1ubuntu1~22.04) 16.1.0")
-    place.environment["CXX"] = "g++-16"
-    done = place.call("run", "s.json", "-q")
-    assert done.returncode == 0 and not {"cmake", "g++"} & set(place.called("apt-get")[1].split()), done
-
-
-def test_old_versions_are_also_named_if_apt_has_no_lists_yet(place):
-    become_ubuntu_22_04(place, needs_update=True)
-    done = place.call("desktop")
-    assert done.returncode == 2 and "apt would install version 3.22.1" in done.stderr, done
-    assert [line.split()[-1] for line in place.called("apt-get")] == ["update"], place.called("apt-get")
-
-
-def test_old_programs_on_the_path_are_named(place):
-    become(place, "Linux")
-    for name, banner, needed, version in (
-            ("c++", "c++ (GCC) 9.5.0 20220527", "g++ 16", "9.5.0"),
-            ("c++", "Ubuntu clang version 13.0.1-2ubuntu2", "clang 14", "13.0.1"),
-            ("c++", "Apple clang version 14.0.3 (clang-1403.0.22.14.1)", "Apple clang 15", "14.0.3"),
-            ("cmake", "cmake version 3.9.6", "CMake 4.4", "3.9.6")):
-        place.tool(name, "", banner)
-        done = place.call("build")
-        said = f"{needed} or newer is needed, but {place.tools / name} is version {version}."
-        assert done.returncode == 2 and said in done.stderr, done
-    place.tool("cmake", "", "cmake version 5.0.0-rc1")
-    place.tool("c++", "", "a compiler that names no version")
-    assert place.call("build").returncode == 0

@@ -11,10 +11,15 @@ SCENARIO = '{"raftarium":1,"title":"T","duration_ms":1000,"cluster":{"members":3
 BANNERS = {
     "cmake": "cmake version 4.4.0",
     "c++": "c++ (Debian 16.1.0-1) 16.1.0",
-    "em++": "emcc (Emscripten gcc/clang-like replacement + linker emulating GNU ld) 3.1.6 ()",
+    "em++": "emcc (Emscripten gcc/clang-like replacement + linker emulating GNU ld) 4.0.0 ()",
     "node": "v26.0.0",
-    "x86_64-w64-mingw32-g++-posix": "x86_64-w64-mingw32-g++-posix (GCC) 12-posix",
+    "x86_64-w64-mingw32-g++": "x86_64-w64-mingw32-g++ (GCC) 15-posix",
+    **dict.fromkeys(("clang++-22", "clang-tidy-22", "clang-format-22"), "Debian clang version 22.1.8"),
+    "ninja": "1.11.1",
+    "esbuild": "0.17.0",
 }
+# The only tools that the launcher may call on every system.
+PORTABLE = "bash cat chmod cp cut dirname env find grep id ln mkdir nice rm sleep sort tail tee touch tr".split()
 
 
 class Place:
@@ -25,12 +30,13 @@ class Place:
         self.repository = folder / "repository"
         self.elsewhere = folder / "elsewhere"
         self.tools = folder / "tools"
+        self.home = folder / "home"
         self.environment = {**os.environ, "PATH": f"{self.tools}:{os.environ['PATH']}"}
         for name in ("CXX", "EMSDK", "CMAKE_BUILD_PARALLEL_LEVEL", "RAFTARIUM_STRICT", "RAFTARIUM_BRIEF",
-                     "RAFTARIUM_LONG"):
+                     "RAFTARIUM_LONG", "MAMBA_EXE", "CONDA_EXE"):
             self.environment.pop(name, None)
         built = self.repository / "build/release"
-        for each in (built / "bin", self.elsewhere, self.tools):
+        for each in (built / "bin", self.elsewhere, self.tools, self.home):
             each.mkdir(parents=True)
         for file in ("raftarium", "CMakeLists.txt"):
             shutil.copy(ROOT / file, self.repository)
@@ -40,7 +46,7 @@ class Place:
         (self.elsewhere / "s.json").write_text(SCENARIO)
         if os.environ.get("RAFTARIUM_BASH"):
             (self.tools / "bash").symlink_to(os.path.abspath(os.environ["RAFTARIUM_BASH"]))
-        for name in (*BANNERS, "ninja", "esbuild", "mkdocs"):
+        for name in (*BANNERS, "mkdocs"):
             self.tool(name, "")
         self.tool("cmake", "echo built >>$0.log")
         self.tool("apt-get", "")
@@ -55,6 +61,17 @@ class Place:
         path.unlink(missing_ok=True)  # it may be a link to a real tool
         path.write_text(f"#!/bin/sh\n{version}{script}\n")
         path.chmod(0o755)
+
+    def isolate(self, kernel="Linux"):
+        """Leaves only stand-ins and portable tools on PATH, and no configured build."""
+        self.environment.update(PATH=str(self.tools), HOME=str(self.home))
+        for name in PORTABLE + ["flock"] * (kernel == "Linux"):
+            if not (self.tools / name).exists():
+                (self.tools / name).symlink_to(shutil.which(name))
+        (self.tools / "awk").symlink_to(shutil.which("original-awk") or shutil.which("awk"))  # the first is macOS's
+        self.tool("sed", f'exec {shutil.which("sed")} --posix "$@"')
+        self.tool("uname", f'if [ "$1" = -m ]; then echo x86_64; else echo {kernel}; fi')
+        (self.repository / "build/release/build.ninja").unlink()
 
     def add_suites(self):
         """Prepares for `test`. The stand-in for CTest logs its arguments and RAFTARIUM_BRIEF."""
