@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suites: [--quick visit, --full, safety bugs etcd o3, asan fuzz, asan-unit tsan windows wine macos conda, fresh]
+        suites: [--quick visit, --full, safety bugs etcd o3, asan fuzz, asan-unit tsan windows wine macos, fresh]
     uses: ./.github/workflows/test.yml
     with:
       arguments: --long ${{ matrix.suites }}
@@ -29,7 +29,9 @@ jobs:
         with: { persist-credentials: false }
       - uses: mamba-org/setup-micromamba@v3
         with: { micromamba-version: 2.9.0-0, init-shell: none }
-      - run: .ci/tools ~/tools && echo ~/tools/bin >>"$GITHUB_PATH"
+      - run: |
+          micromamba create -y -p ~/cmake --override-channels -c conda-forge cmake=4.4
+          echo ~/cmake/bin >>"$GITHUB_PATH"
       - run: |
           printf '%s\n' 'cmake_minimum_required(VERSION 4.4)' 'include(engine/cmake/RaftariumPins.cmake)' \
             'raftarium_sources(folder imgui RAFTARIUM_IMGUI_DIR imgui.h)' >fetch.cmake

@@ -32,7 +32,6 @@ jobs:
         with: { persist-credentials: false }
       - uses: mamba-org/setup-micromamba@v3
         with: { micromamba-version: 2.9.0-0, init-shell: none }
-      - run: .ci/tools
       - run: ./raftarium package
       - run: ./raftarium package --windows
       - run: ./raftarium package --npm
@@ -79,7 +78,6 @@ jobs:
         with: { persist-credentials: false }
       - uses: mamba-org/setup-micromamba@v3
         with: { micromamba-version: 2.9.0-0, init-shell: none }
-      - run: .ci/tools
       - id: pages
         uses: actions/configure-pages@v6
       - run: ./raftarium web --release site --previous "$PAGE_URL"

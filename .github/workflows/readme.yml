@@ -34,8 +34,6 @@ jobs:
       - if: runner.os == 'Linux'
         uses: mamba-org/setup-micromamba@v3
         with: { micromamba-version: 2.9.0-0, init-shell: none }
-      - if: runner.os == 'Linux'
-        run: .ci/tools ~/tools && echo ~/tools/bin >>"$GITHUB_PATH"
       - if: runner.os == 'macOS'
         name: Install what assets/docs/systems.md lists
         run: |

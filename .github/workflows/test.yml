@@ -10,7 +10,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # Debian 12 with git; .ci/tools and the launcher install the rest. --init reaps the processes that tests kill.
+    # Debian 12 with git; the launcher installs the rest. --init reaps the processes that tests kill.
     # The suite etcd needs 500 MB in /dev/shm, and the tests with namespaces or mounts need the privileges.
     container: { image: 'buildpack-deps:bookworm-scm', options: --init --shm-size=1g --privileged }
     env:
@@ -33,7 +33,7 @@ jobs:
           path: build/etcd-raft
           persist-credentials: false
       - run: apt-get update && apt-get install -y ccache
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ${{ env.CCACHE_DIR }}
           key: ccache(${{ inputs.arguments }})${{ github.sha }}
@@ -42,7 +42,6 @@ jobs:
             ccache(--full unit)
       - uses: mamba-org/setup-micromamba@v3
         with: { micromamba-version: 2.9.0-0, init-shell: none }
-      - run: .ci/tools
       - run: ./raftarium test ${{ inputs.arguments }}
         env:
           HOME: /root  # Firefox does not start as root in another user's home

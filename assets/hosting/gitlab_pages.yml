@@ -5,7 +5,6 @@ pages:
     name: mambaorg/micromamba:debian12
     docker: { user: root }
   script:
-    - .ci/tools
     - ./raftarium web --release public --previous "$CI_PAGES_URL"
   pages: true
   resource_group: pages  # one run at a time, so that --previous finds what the run before has published

@@ -1,4 +1,4 @@
-"""A Debian system from debootstrap, with only git, certificates, sudo, a clone of this repository and .ci/tools."""
+"""A Debian system from debootstrap, with only git, certificates, sudo, micromamba and a clone of this repository."""
 
 import contextlib
 import os
@@ -29,7 +29,8 @@ class BareSystem:
         for certificate in pathlib.Path("/usr/local/share/ca-certificates").glob("*.crt"):
             shutil.copy(certificate, folder / "usr/local/share/ca-certificates")
         proxies = {name: value for name, value in os.environ.items() if re.fullmatch("(?i)(https?|no)_proxy", name)}
-        self.environment = {**proxies, "PATH": PATH, "NODE_EXTRA_CA_CERTS": "/etc/ssl/certs/ca-certificates.crt"}
+        trusted = "/etc/ssl/certs/ca-certificates.crt"
+        self.environment = {**proxies, "PATH": PATH, "NODE_EXTRA_CA_CERTS": trusted, "SSL_CERT_FILE": trusted}
 
         # As on cloud images: no password, but also a member of the group sudo, whose rule asks for one.
         rules = [*(f"Defaults env_keep += {name}" for name in proxies), "student ALL=(ALL) NOPASSWD:ALL", ""]
@@ -39,7 +40,6 @@ class BareSystem:
         subprocess.run(["git", "-C", self.clone, "checkout", "-q", "--detach", commit], check=True)
         self.run(f"chown -R student: {CLONE}", user="root")
         shutil.copy(shutil.which("micromamba"), folder / "usr/local/bin")
-        self.run(f"MAMBA_SSL_VERIFY=/etc/ssl/certs/ca-certificates.crt {CLONE}/.ci/tools", user="root")
 
     @contextlib.contextmanager
     def start(self, command, user="student", **options):

@@ -11,7 +11,7 @@ import subprocess
 import time
 
 import pytest
-from bare_system import ROOT, BareSystem, wait_for
+from bare_system import CLONE, ROOT, BareSystem, wait_for
 
 
 @pytest.fixture
@@ -56,7 +56,7 @@ def served_page(system):
             wait_for(lambda: build_state(port) != "running", server)
         assert build_state(port) == "finished"
         assert "The licence of" not in (system.clone / "build/logs/configure-wasm.log").read_text()
-        print(system.run("em++ -v 2>&1 | grep -E '^emcc \\(|clang version'"))
+        print((system.clone / "build/wasm/compiler.txt").read_text())
         yield f"http://127.0.0.1:{port}/"
 
 
@@ -79,35 +79,26 @@ def start_window(system):
             screen.terminate()
 
 
-@pytest.mark.parametrize("release", ["bookworm", "trixie"], ids=["debian_12", "debian_13"])
-def test_both_commands(bare, release, screenshot):
-    system = bare(release)
+def test_both_commands_on_debian_13(bare, screenshot):
+    system = bare("trixie")
     for command in ("desktop", "cluster"):
         assert f"raftarium {command}" in system.run(f"./raftarium {command} --help")
     with served_page(system) as url:
+        assert not (system.clone / "build/tools/bin/c++").exists(), "the page needs no GCC 16"
+        assert system.run("find ~ -mindepth 1 -maxdepth 1 -type d") == f"{CLONE}\n", "its home has new folders"
         with timed("./raftarium test"):
             output = system.run("./raftarium test")
         print(output)
         assert re.match(r"[1-9]\d* passed, 0 failed", output.splitlines()[-1])
-        system.run(f"bash tests/web/run.sh --served {url} build/page.png")
+        system.run(f"PATH=$PWD/build/tools/bin:$PATH bash tests/web/run.sh --served {url} build/page.png")
         shutil.copy(system.clone / "build/page.png", screenshot)
     with timed("./raftarium desktop"):
         start_window(system)
 
 
-def use_page(system, screenshot):
+def test_the_page_with_the_newest_emscripten(bare, screenshot):
+    """It comes from apt, because that of Debian testing is new enough."""
+    system = bare("testing")
     with served_page(system) as url:
         subprocess.run(["bash", ROOT / "tests/web/run.sh", "--served", url, screenshot], check=True)
-
-
-def test_the_page_with_the_compilers_of_ubuntu_24_04(bare, screenshot):
-    """Ubuntu has Debian 12's Emscripten 3.1.6, but runs it with clang 15."""
-    system = bare("bookworm")
-    system.run("apt-get update && apt-get install -y --no-install-recommends clang-15 lld-15 llvm-15", user="root")
-    system.environment.update(EM_CLANG_ADD_VERSION="15", EM_LLVM_ADD_VERSION="15")
-    use_page(system, screenshot)
-    assert re.search(r"(?s)\) 3\.1\.6 .*clang version 15\.", system.run("em++ -v 2>&1"))
-
-
-def test_the_page_with_the_newest_emscripten(bare, screenshot):
-    use_page(bare("testing"), screenshot)
+    assert not (system.clone / "build/tools/emscripten").exists()
