@@ -29,7 +29,7 @@
 #include <utility>
 #include <vector>
 
-// Asio 1.22 does not detect the coroutines of clang 14.
+// Asio 1.22 does not detect the coroutines of clang.
 #define ASIO_HAS_CO_AWAIT 1
 #define ASIO_HAS_STD_COROUTINE 1
 #include <asio.hpp>

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 #include "lab/telling/leases.h"
 #include "viz/frame/find.h"
@@ -161,10 +162,10 @@ void add_snapshot_transfer(const sim::World& world, const MessageView& view, Mem
 }  // namespace
 
 raft::Refusal reason_of_rejection(const Frame& frame, const raft::Message& reply, std::int64_t sent_by_us) {
-  for (auto at = frame.rejections.rbegin(); at != frame.rejections.rend(); ++at) {
-    const bool replied = at->reason != raft::Refusal::LeaderLease;
-    if (replied && at->voter == reply.from && at->candidate == reply.to && at->time_us <= sent_by_us)
-      return at->reason;
+  for (const auto& one : frame.rejections | std::views::reverse) {
+    const bool replied = one.reason != raft::Refusal::LeaderLease;
+    if (replied && one.voter == reply.from && one.candidate == reply.to && one.time_us <= sent_by_us)
+      return one.reason;
   }
   return raft::Refusal::None;
 }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "base/hash.h"
@@ -114,9 +115,8 @@ void for_each_decision(const Exercise& own, const Visit& visit) {
 }
 
 std::vector<Choice> right_choices(const Exercise& own) {
-  std::vector<Choice> choices;
-  for (const DecisionPoint& point : own.decisions) choices.push_back(point.right);
-  return choices;
+  return own.decisions | std::views::transform(&DecisionPoint::right) |
+         std::ranges::to<std::vector<Choice>>();
 }
 
 sim::World end_of_run(const lab::Scenario& run) {

@@ -190,13 +190,13 @@ TEST_SUITE("the reader's turn") {
                                         start.run.ends.back().time_us)
                               .finish();
       std::size_t lines = 0;
-      const std::function<void(const Board&)> search = [&](const Board& from) {
+      const auto search = [&](this const auto& self, const Board& from) -> void {
         ++lines;
         EXPECT_MESSAGE(!from.has_won(), round->id, ": ", lab::labels_of(from.moves()));
         for (const lab::Move& move : from.possible_moves()) {
           Board next = from;
           next.make(move);
-          search(next);
+          self(next);
         }
       };
       search(board);

@@ -3,6 +3,7 @@
 #include "lab/timeline/action_order.h"
 
 #include <algorithm>
+#include <ranges>
 #include <string>
 #include <vector>
 
@@ -19,9 +20,8 @@ void revise_in_order(Timeline& timeline, std::string_view changes) {
 }
 
 std::vector<sim::TimeUs> planned_times(const Timeline& timeline) {
-  std::vector<sim::TimeUs> times;
-  for (const Action& action : timeline.scenario().actions) times.push_back(action.at_us);
-  return times;
+  return timeline.scenario().actions | std::views::transform(&Action::at_us) |
+         std::ranges::to<std::vector<sim::TimeUs>>();
 }
 
 void expect_all_in_order(Timeline& timeline) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "classroom/catalog/former.h"
@@ -26,11 +27,11 @@ std::optional<lab::BranchView> branch_numbered(const lab::Timeline& timeline, la
 const sim::WorldConfig* former_settings(Workbench& bench) {
   const Document now = bench.document();
   const std::vector<UndoHistory::Step>& steps = bench.history().steps(Direction::Back);
-  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-    const Document& then = step->document;
+  for (const auto& step : steps | std::views::reverse) {
+    const Document& then = step.document;
     if (then.serial != now.serial || then.runs.branch != now.runs.branch || then.other) break;
     const sim::WorldConfig& cluster = then.runs.scenario().cluster;
-    if (!step->setting.empty() && !lab::setting_differences(cluster, now.runs.scenario().cluster).empty())
+    if (!step.setting.empty() && !lab::setting_differences(cluster, now.runs.scenario().cluster).empty())
       return &cluster;
   }
   return nullptr;

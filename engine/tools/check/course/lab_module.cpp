@@ -25,8 +25,6 @@ constexpr std::string_view kMarkOfPersister = "type Persister struct";
 constexpr std::string_view kMarksOfTheLab[] = {kMarkOfPersister, "type rfsrv struct",
                                                "type Rfproxy struct"};
 
-bool has_text(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
-
 // Sorted, and without hidden entries and symbolic links.
 std::vector<std::filesystem::path> entries_of(const std::filesystem::path& folder) {
   std::vector<std::filesystem::path> entries;
@@ -47,7 +45,7 @@ SourceFiles sources_of_package(const std::filesystem::path& folder) {
     if (file.extension() != ".go" || file.string().ends_with("_test.go")) continue;
     std::string text = read_source(file);
     const std::vector<std::string> imports = imports_of(text);
-    const auto is_marked = [&](std::string_view mark) { return has_text(text, mark); };
+    const auto is_marked = [&](std::string_view mark) { return text.contains(mark); };
     const bool is_of_lab = std::count(imports.begin(), imports.end(), "testing") > 0 ||
                            std::any_of(std::begin(kMarksOfTheLab), std::end(kMarksOfTheLab), is_marked);
     if (!text.empty() && (!is_of_lab || is_marked("\nfunc Make(")))
@@ -60,7 +58,7 @@ SourceFiles sources_of_package(const std::filesystem::path& folder) {
 std::string module_name_in(const SourceFiles& files) {
   constexpr std::string_view kRpc = "/labrpc";
   for (const auto& file : files) {
-    if (!has_text(file.second, "\nfunc Make(") || !has_text(file.second, "ApplyMsg")) continue;
+    if (!file.second.contains("\nfunc Make(") || !file.second.contains("ApplyMsg")) continue;
     for (const std::string& path : imports_of(file.second)) {
       if (path.ends_with(kRpc)) return path.substr(0, path.size() - kRpc.size());
     }
@@ -93,7 +91,7 @@ void note_replaced(const std::filesystem::path& root, const std::filesystem::pat
                    LabModule& module) {
   for (const std::filesystem::path& file : entries_of(home)) {
     const std::string text = file.extension() == ".go" ? read_source(file) : "";
-    if (!has_text(text, kMarkOfPersister) || has_text(text, "\nfunc Make(")) continue;
+    if (!text.contains(kMarkOfPersister) || text.contains("\nfunc Make(")) continue;
     module.replaced.push_back(file.lexically_relative(root).string());
     const std::vector<std::string> edited = edited_persister_methods(text);
     if (edited.empty()) continue;
@@ -154,7 +152,7 @@ LabModule lab_module_of(const std::filesystem::path& package, const std::filesys
         const std::string inner = import.substr(prefix.size());
         uses_tester = uses_tester || inner == "tester1";
         rename_import(text, import, base::text(kLabModule, "/", inner));
-        if (!has_text(inner, "..") && !inner.starts_with('/') && known.insert(inner).second)
+        if (!inner.contains("..") && !inner.starts_with('/') && known.insert(inner).second)
           left.emplace_back(root / inner, inner);
       }
       module.files[base::text(to, "/", name)] = std::move(text);

@@ -1,6 +1,7 @@
 #include "check/judge/history.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "base/text.h"
@@ -147,13 +148,13 @@ Finding History::finding_of(const sim::LinearizabilityVerdict& verdict) const {
   // A single operation contradicts the state of its key, so show what last changed that.
   const Operation& stuck = last->operation;
   std::size_t wanted = 2;
-  for (auto call = calls_.rbegin(); call != calls_.rend(); ++call) {
-    const Operation& other = call->operation;
-    if (&*call == last || other.key != stuck.key || other.kind == Operation::Kind::Read ||
-        !other.succeeded || call->answer_line >= finding.line)
+  for (const auto& call : calls_ | std::views::reverse) {
+    const Operation& other = call.operation;
+    if (&call == last || other.key != stuck.key || other.kind == Operation::Kind::Read ||
+        !other.succeeded || call.answer_line >= finding.line)
       continue;
-    if (call->outcome != Outcome::Done || wanted == 0) continue;
-    finding.facts.push_back(call->answer_line);
+    if (call.outcome != Outcome::Done || wanted == 0) continue;
+    finding.facts.push_back(call.answer_line);
     --wanted;
   }
   return finding;

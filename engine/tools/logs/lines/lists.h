@@ -12,10 +12,14 @@
 
 namespace raftarium::logs {
 
+using std::ranges::all_of;
+using std::ranges::any_of;
+using std::ranges::contains;
+
 // Returns null if no element passes the test.
 template <class List, class Test>
 auto* first_of(const List& list, const Test& test) {
-  const auto found = std::find_if(std::begin(list), std::end(list), std::cref(test));
+  const auto found = std::ranges::find_if(list, test);
   return found == std::end(list) ? nullptr : &*found;
 }
 template <class List, class Test>
@@ -24,16 +28,8 @@ auto* last_of(const List& list, const Test& test) {
   return found == list.rend() ? nullptr : &*found;
 }
 template <class List, class Test>
-bool any_of(const List& list, const Test& test) {
-  return std::any_of(std::begin(list), std::end(list), std::cref(test));
-}
-template <class List, class Test>
-bool all_of(const List& list, const Test& test) {
-  return std::all_of(std::begin(list), std::end(list), std::cref(test));
-}
-template <class List, class Test>
 std::size_t count_of(const List& list, const Test& test) {
-  return static_cast<std::size_t>(std::count_if(list.begin(), list.end(), std::cref(test)));
+  return static_cast<std::size_t>(std::ranges::count_if(list, test));
 }
 // Returns nullopt if the list lacks the value. `As` may be an enum in the order of the list.
 template <class As = std::size_t, class List, class Value>
@@ -41,18 +37,9 @@ std::optional<As> position_in(const List& list, const Value& value) {
   const auto found = std::find(std::begin(list), std::end(list), value);
   return found == std::end(list) ? std::nullopt : std::optional(static_cast<As>(found - std::begin(list)));
 }
-template <class List, class Value>
-bool is_in(const List& list, const Value& value) {
-  return position_in(list, value).has_value();
-}
 template <class T, class... Others>
 bool is_one_of(T value, Others... others) {
   return ((value == others) || ...);
-}
-// In a list that begins with all elements that pass the test, returns the first other one. Takes logarithmic time.
-template <class List, class Test>
-auto after_all(const List& list, const Test& test) {
-  return std::partition_point(list.begin(), list.end(), test);
 }
 template <class List, class Test>
 List filtered(List list, const Test& test) {
@@ -70,17 +57,7 @@ auto mapped(const List& list, const Key& key) {
 // Returns the first element with the largest key. REQUIRES: the list is not empty.
 template <class List, class Key>
 auto& max_by(const List& list, const Key& key) {
-  const auto is_less = [&](const auto& a, const auto& b) {
-    return std::invoke(key, a) < std::invoke(key, b);
-  };
-  return *std::max_element(list.begin(), list.end(), is_less);
-}
-// Elements with equal keys keep their order.
-template <class List, class Key, class Before = std::less<>>
-void sort_by(List& list, const Key& key, Before before = {}) {
-  std::stable_sort(list.begin(), list.end(), [&](const auto& a, const auto& b) {
-    return before(std::invoke(key, a), std::invoke(key, b));
-  });
+  return *std::ranges::max_element(list, {}, key);
 }
 
 }  // namespace raftarium::logs

@@ -288,7 +288,7 @@ std::size_t PatternIndex::look_up(std::string_view text, Candidates& found) cons
     std::uint32_t hash = kNoLetters;
     for (; at < text.size() && is_letter(text[at]); ++at) hash = hash_with(hash, text[at]);
     for (const Entry& entry : buckets_[hash & (buckets_.size() - 1)]) {
-      const bool is_new = entry.hash == hash && !is_in(std::span(found.data(), count), entry.pattern);
+      const bool is_new = entry.hash == hash && !contains(std::span(found.data(), count), entry.pattern);
       if (is_new && count < found.size()) found[count++] = entry.pattern;
     }
   }

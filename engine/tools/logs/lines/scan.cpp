@@ -24,7 +24,7 @@ std::string lowered(std::string_view text) {
 }
 
 bool is_among(std::string_view word, std::string_view words) {
-  return !word.empty() && is_in(split(words, " "), lowered(word));
+  return !word.empty() && contains(split(words, " "), lowered(word));
 }
 
 std::vector<std::string_view> split(std::string_view text, std::string_view mark) {

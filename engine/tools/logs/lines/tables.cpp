@@ -133,7 +133,8 @@ void index_rows(RowList& list, const Rank& rank) {
   for (const MessageRow& row : list.rows) {
     for (const Pattern& pattern : row.words) list.choices.push_back({&pattern, &row});
   }
-  sort_by(list.choices, [&](RowList::Choice one) { return rank(*one.row, *one.pattern); }, std::greater());
+  std::ranges::stable_sort(list.choices, std::greater(),
+                           [&](RowList::Choice one) { return rank(*one.row, *one.pattern); });
   list.index = PatternIndex(mapped(list.choices, &RowList::Choice::pattern));
 }
 

@@ -40,7 +40,7 @@ struct WordList {
   std::vector<std::string> words;
   std::vector<std::string> meanings;
 
-  bool has(std::string_view word) const { return is_in(words, lowered(word)); }  // ignores case
+  bool has(std::string_view word) const { return contains(words, lowered(word)); }  // ignores case
   // Returns an empty text if the word is missing. Case matters.
   std::string_view meaning(std::string_view word) const {
     const auto at = position_in(words, word);

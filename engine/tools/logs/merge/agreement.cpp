@@ -106,7 +106,7 @@ class Agreement {
     for (Event& event : found_.events) {
       if (event.self == member) own.push_back(&event);
     }
-    sort_by(own, &Event::time_us);
+    std::ranges::stable_sort(own, {}, &Event::time_us);
     return own;
   }
 
@@ -141,7 +141,7 @@ class Agreement {
       moments.push_back({sends ? sent : received, (sends ? received : sent)->self, {}});
       moments.back().bounds.add(*sent, *received, !sends);
     }
-    sort_by(moments, [](const Moment& one) { return one.event->time_us; });
+    std::ranges::stable_sort(moments, {}, [](const Moment& one) { return one.event->time_us; });
     return moments;
   }
 
@@ -256,8 +256,10 @@ class Agreement {
   // do so in any pause, so the longest is chosen. Returns false if there is no such gap.
   bool add_step(Plan& plan, const std::vector<Event*>& own, TimeUs after_us, TimeUs until_us,
                 TimeUs by_us) const {
-    const auto end = after_all(own, [&](const Event* event) { return event->time_us <= until_us; });
-    auto at = after_all(own, [&](const Event* event) { return event->time_us <= after_us; });
+    const auto end =
+        std::ranges::partition_point(own, [&](const Event* event) { return event->time_us <= until_us; });
+    auto at =
+        std::ranges::partition_point(own, [&](const Event* event) { return event->time_us <= after_us; });
     std::optional<TimeUs> best_us;
     Step step;
     for (at = at == own.begin() ? std::next(at) : at; at < end; ++at) {

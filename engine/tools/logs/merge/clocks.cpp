@@ -33,7 +33,7 @@ class Comparison {
       return first < second ? offset_in(found->second) : -offset_in(found->second);
     if (const auto offset = by_leader(first, second)) return offset;
     const auto offset = by_leader(second, first);
-    return offset ? std::optional(-*offset) : std::nullopt;
+    return offset.transform(std::negate());
   }
   std::size_t pairs(MemberId first, MemberId second) const {
     const auto found = bounds_.find(std::minmax(first, second));

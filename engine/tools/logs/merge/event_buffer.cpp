@@ -74,12 +74,12 @@ bool EventBuffer::keep(Event event, const Record& record, const Reading& reading
   event.sign = found_.signs.id(saying.sign);
 
   const bool is_entry = event.is(Kind::Committed) && event.log.index > 0;
-  const bool is_flood = is_in(kFloods, event.kind) && !is_entry && !event.is_loose;
+  const bool is_flood = contains(kFloods, event.kind) && !is_entry && !event.is_loose;
   const Like like(event.process, event.kind, event.reason, event.peer_name, event.sign, event.detail,
                   event.out_of_date);
   const auto before = is_flood ? last_like_.find(like) : last_like_.end();
   if (before != last_like_.end() && count_in(found_.events[before->second], event)) return false;
-  if (found_.events.size() >= (is_in(kVital, event.kind) ? kMaxEvents : kMaxEvents * 3 / 4)) {
+  if (found_.events.size() >= (contains(kVital, event.kind) ? kMaxEvents : kMaxEvents * 3 / 4)) {
     ++found_.dropped;
     return false;
   }

@@ -163,25 +163,30 @@ bool History::tells_of(MemberId member, TimeUs from_us, TimeUs until_us) const {
 
 TimeUs History::logged_until_us(MemberId member, TimeUs time_us) const {
   const auto& spans = runs_[member].spans;
-  const auto later = after_all(spans, [&](const auto& span) { return span.first <= time_us; });
+  const auto later =
+      std::ranges::partition_point(spans, [&](const auto& span) { return span.first <= time_us; });
   return later == spans.begin() ? 0 : std::prev(later)->second;
 }
 
 const Event* History::last_configuration(TimeUs time_us) const {
-  const auto later =
-      after_all(configurations_, [&](const Event* event) { return event->time_us <= time_us; });
+  const auto later = std::ranges::partition_point(
+      configurations_, [&](const Event* event) { return event->time_us <= time_us; });
   return later == configurations_.begin() ? nullptr : *std::prev(later);
 }
 
 std::span<const Event* const> History::slow_syncs(TimeUs from_us, TimeUs until_us) const {
-  const auto first = after_all(slow_syncs_, [&](const Event* event) { return event->time_us < from_us; });
-  const auto end = after_all(slow_syncs_, [&](const Event* event) { return event->time_us <= until_us; });
+  const auto first = std::ranges::partition_point(
+      slow_syncs_, [&](const Event* event) { return event->time_us < from_us; });
+  const auto end = std::ranges::partition_point(
+      slow_syncs_, [&](const Event* event) { return event->time_us <= until_us; });
   return {std::to_address(first), std::to_address(std::max(first, end))};
 }
 
 std::span<const Event> History::between(TimeUs from_us, TimeUs until_us) const {
-  const auto first = after_all(events(), [&](const Event& event) { return event.time_us < from_us; });
-  const auto end = after_all(events(), [&](const Event& event) { return event.time_us <= until_us; });
+  const auto first =
+      std::ranges::partition_point(events(), [&](const Event& event) { return event.time_us < from_us; });
+  const auto end =
+      std::ranges::partition_point(events(), [&](const Event& event) { return event.time_us <= until_us; });
   return {std::to_address(first), std::to_address(std::max(first, end))};
 }
 

@@ -20,7 +20,7 @@ constexpr TimeUs kRestartUs = 60'000'000;  // from the end of a process to the f
 class Log {
  public:
   Log(Collection& found, std::vector<Event*> events) : found_(found), events_(std::move(events)) {
-    sort_by(events_, [&](const Event* event) { return found_.written(event->place); });
+    std::ranges::stable_sort(events_, {}, [&](const Event* event) { return found_.written(event->place); });
   }
 
   void straighten() {

@@ -110,7 +110,8 @@ class Census {
       Member& member = members.all.emplace_back(std::move(by_set[set]));
       for (const std::uint32_t process : member.processes)
         members.of_process[process] = members.of_name[set];
-      sort_by(member.processes, [&](std::uint32_t one) { return found_.processes[one].first_us; });
+      std::ranges::stable_sort(member.processes, {},
+                               [&](std::uint32_t one) { return found_.processes[one].first_us; });
     }
     for (Names::Id name = 1; name < found_.names.size(); ++name)
       members.of_name[name] = members.of_name[sets_.of(name)];

@@ -78,8 +78,7 @@ Bounds operator+(const Bounds& a, const Bounds& b) {
 }
 
 Bounds operator-(const Bounds& bounds) {
-  return {bounds.most ? std::optional(-*bounds.most) : std::nullopt,
-          bounds.least ? std::optional(-*bounds.least) : std::nullopt};
+  return {bounds.most.transform(std::negate()), bounds.least.transform(std::negate())};
 }
 
 }  // namespace raftarium::logs

@@ -102,7 +102,7 @@ Survey survey_groups(const Collection& found) {
   for (const Event& event : found.events) {
     if (store_of[event.process] != nullptr) events.push_back(&event);
   }
-  sort_by(events, &Event::time_us);
+  std::ranges::stable_sort(events, {}, &Event::time_us);
   std::vector<Replica> members(found.processes.size());
   std::map<Names::Id, GroupState> groups;
   for (const Event* event : events) {
@@ -133,7 +133,7 @@ Survey survey_groups(const Collection& found) {
   const auto harm = [](const GroupView& view) {
     return std::pair(view.tally.open > 0, view.tally.troubles());
   };
-  sort_by(survey.troubled, harm, std::greater());
+  std::ranges::stable_sort(survey.troubled, std::greater(), harm);
   return survey;
 }
 

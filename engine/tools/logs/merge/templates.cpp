@@ -25,7 +25,7 @@ bool is_token_char(char c) { return is_alnum(c) || is_one_of(c, '.', '-', '_', '
 bool is_error_field(std::string_view key) {
   static const WordList& names = word_list("error_fields");
   if (key.ends_with(".message")) key = key.substr(0, key.rfind('.'));
-  return is_in(names.words, key.substr(key.rfind('.') + 1));
+  return contains(names.words, key.substr(key.rfind('.') + 1));
 }
 
 // "errno", "status_code", "exitCode": the value that follows tells errors apart.
@@ -109,7 +109,7 @@ std::string message_of(const Record& record) {
       if (is_error_field(key)) add(key, value);
     }
     for (const auto& [key, value] : record.fields.all()) {
-      if (!is_error_field(key) && value != record.message && !is_in(headers.words, key)) add(key, value);
+      if (!is_error_field(key) && value != record.message && !contains(headers.words, key)) add(key, value);
     }
   }
   add("error", record.outer_error);

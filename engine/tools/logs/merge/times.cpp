@@ -47,7 +47,7 @@ void complete_dates(Collection& found) {
 std::vector<Message> causes_and_effects(Collection& found) {
   std::vector<Event*> in_logs;
   for (Event& event : found.events) in_logs.push_back(&event);
-  sort_by(in_logs, [&](const Event* event) {
+  std::ranges::stable_sort(in_logs, {}, [&](const Event* event) {
     return std::tuple(event->self, found.processes[event->process].first_us, event->process,
                       found.written(event->place));
   });

@@ -32,7 +32,7 @@ class Storyteller {
     for (const Outage& outage : chronicle_.outages) tell_outage(outage);
     for (const Change& change : chronicle_.changes) tell_change(change);
     tell_troubles();
-    sort_by(story_, &Sentence::time_us);
+    std::ranges::stable_sort(story_, {}, &Sentence::time_us);
     return std::move(story_);
   }
 

@@ -60,7 +60,7 @@ Moments::Moments(const Account& account)
   Ways open;
   for (const Event& event : history_.events()) {
     if (event.is(Kind::Appended)) add_member(tell_entries, event.self);
-    hear(event, is_in(tell_entries, event.self));
+    hear(event, contains(tell_entries, event.self));
     hear_vote(event, open);
     if (has_peer(event) && !history_.tells_of(event.peer, event.time_us)) hear_of_peer(event);
   }
@@ -162,7 +162,8 @@ void Moments::find_turns() {
            : is_role(*turn.says)            ? 2
                                             : 1;
   };
-  sort_by(turns_, [&](const Turn& one) { return std::pair(one.time_us, -weight(one)); });
+  std::ranges::stable_sort(turns_, {},
+                           [&](const Turn& one) { return std::pair(one.time_us, -weight(one)); });
   turns_.erase(std::unique(turns_.begin(), turns_.end(),
                            [](const Turn& a, const Turn& b) { return a.time_us == b.time_us; }),
                turns_.end());
@@ -184,8 +185,8 @@ Moment Moments::at(TimeUs time_us) const {
     const int next = 1 + *std::max_element(before.begin(), before.end());
     for (const MemberId member : partition.outage->members) moment.sides[member] = next + before[member];
   }
-  const auto first =
-      after_all(ballots_, [&](const Ballot& one) { return one.sent_us < time_us - kLongestUs; });
+  const auto first = std::ranges::partition_point(
+      ballots_, [&](const Ballot& one) { return one.sent_us < time_us - kLongestUs; });
   for (auto ballot = first; ballot != ballots_.end() && ballot->sent_us <= time_us; ++ballot) {
     if (time_us < ballot->arrived_us) moment.ballots.push_back(*ballot);
   }
@@ -193,8 +194,8 @@ Moment Moments::at(TimeUs time_us) const {
 }
 
 MemberThen Moments::member_at(MemberId member, TimeUs time_us) const {
-  const auto next =
-      after_all(steps_[member], [&](const Step& one) { return one.says->time_us <= time_us; });
+  const auto next = std::ranges::partition_point(
+      steps_[member], [&](const Step& one) { return one.says->time_us <= time_us; });
   const Step* step = next == steps_[member].begin() ? nullptr : &*std::prev(next);
   MemberThen then = step == nullptr ? MemberThen() : step->then;
   const auto leads = [&](const LeaderTerm& leader_term) {

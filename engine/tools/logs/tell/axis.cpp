@@ -30,7 +30,8 @@ Axis::Axis(const Account& account) {
 }
 
 TimeUs Axis::folded(TimeUs time_us) const {
-  const auto next = after_all(knots_, [&](const auto& knot) { return knot.first < time_us; });
+  const auto next =
+      std::ranges::partition_point(knots_, [&](const auto& knot) { return knot.first < time_us; });
   if (next == knots_.end()) return length_;
   if (next == knots_.begin() || next->first == time_us) return next->second;
   const auto before = std::prev(next);
@@ -40,7 +41,8 @@ TimeUs Axis::folded(TimeUs time_us) const {
 }
 
 TimeUs Axis::unfolded(TimeUs folded_us) const {
-  const auto next = after_all(knots_, [&](const auto& knot) { return knot.second < folded_us; });
+  const auto next =
+      std::ranges::partition_point(knots_, [&](const auto& knot) { return knot.second < folded_us; });
   if (next == knots_.end()) return knots_.back().first;
   if (next == knots_.begin()) return next->first;
   const auto before = std::prev(next);

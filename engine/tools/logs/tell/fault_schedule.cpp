@@ -72,7 +72,8 @@ class Clock {
   // Makes this time kLeadInUs.
   void begin_at(TimeUs time_us) { zero_us_ += (*this)(time_us)-kLeadInUs; }
   TimeUs operator()(TimeUs time_us) const {
-    const auto next = after_all(knots_, [&](const auto& knot) { return knot.first <= time_us; });
+    const auto next =
+        std::ranges::partition_point(knots_, [&](const auto& knot) { return knot.first <= time_us; });
     if (next == knots_.begin()) return -zero_us_ - std::min(knots_.front().first - time_us, quiet_us_);
     const auto& before = *std::prev(next);
     const TimeUs at = before.second + std::min(time_us - before.first, quiet_us_);
@@ -243,7 +244,7 @@ class ScheduleBuilder {
       return fault.kind == staging.kind && fault.from_us <= lead.until_us + timeout_us_ &&
              (!fault.ends ||
               fault.until_us + (staging.hits_leader ? 0 : kBecauseUs) >= fell_us - timeout_us_) &&
-             is_in(fault.members, finding.members[0]);
+             contains(fault.members, finding.members[0]);
     };
     auto fault = std::find_if(faults_.begin(), faults_.end(), is_it);
     if (fault == faults_.end()) {
@@ -295,8 +296,8 @@ class ScheduleBuilder {
     }
     for (MemberId from = 0; from < scenario.cluster.members; ++from) {
       for (MemberId to = 0; to < scenario.cluster.members; ++to) {
-        const bool one = is_in(fault.members, from);
-        const bool other = is_in(fault.members, to);
+        const bool one = contains(fault.members, from);
+        const bool other = contains(fault.members, to);
         if (from == to || (is_link ? !one || !other : one == other)) continue;
         add_action(scenario, fault.from_us, Act::Cut, from).peer = node_of(to);
         if (ends) add_action(scenario, fault.until_us, Act::Heal, from).peer = node_of(to);
@@ -328,7 +329,7 @@ class ScheduleBuilder {
   void finish() {
     lab::Scenario& scenario = schedule_.scenario;
     std::erase_if(faults_, [](const Fault& fault) { return fault.from_us > kMaxPlayedUs; });
-    sort_by(faults_, &Fault::from_us);
+    std::ranges::stable_sort(faults_, {}, &Fault::from_us);
     for (const Fault& fault : faults_) play(fault);
     TimeUs last_us =
         std::max(std::min(clock_(history_.end_us()), kMaxPlayedUs), schedule_.leads.back().from_us);

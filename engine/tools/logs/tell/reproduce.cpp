@@ -160,7 +160,7 @@ class Search {
     std::vector<std::size_t> asked;
     for (std::size_t i = 0; i < schedule_.leads.size(); ++i) {
       const std::optional<lab::Expectation>& cause = schedule_.leads[i].cause;
-      if (!cause || is_in(trial.unexplained, i)) continue;
+      if (!cause || contains(trial.unexplained, i)) continue;
       shown.push_back(*cause);
       shown.back().until_us = std::min(cause->until_us, trial.scenario.end_us());
       asked.push_back(i);
@@ -180,7 +180,7 @@ class Search {
 
 // Removes actions that do not take place, and adds expectations about the leaders. Returns the leaders.
 MemberList finish(lab::Scenario& scenario) {
-  sort_by(scenario.actions, &lab::Action::at_us);
+  std::ranges::stable_sort(scenario.actions, {}, &lab::Action::at_us);
   for (std::size_t i = 0; i < kMaxCleanings; ++i) {
     const std::vector<lab::ActionOutcome> undone = lab::play(scenario, nullptr).undone;
     if (undone.empty()) break;
@@ -201,7 +201,7 @@ MemberList finish(lab::Scenario& scenario) {
 // the chosen candidates, unless there are fewer leaders without them.
 void mend(const Account& account, Reproduction& made) {
   const auto causes = mapped(account.diagnosis.findings, &Finding::cause);
-  const auto found = [&](const char* cause) { return is_in(causes, cause); };
+  const auto found = [&](const char* cause) { return contains(causes, cause); };
   lab::Scenario twin = made.scenario;
   if (!twin.cluster.pre_vote && (found("returner") || found("broken_link"))) {
     twin.cluster.pre_vote = true;
@@ -256,7 +256,7 @@ base::Result<Reproduction> reproduce(const Account& account) {
     best.unexplained.push_back(made.wanted.size() - 1);
   made.faults = schedule->faults;
   for (const std::size_t lead : best.unexplained) {
-    if (!is_in(made.unexplained, made.wanted[lead])) made.unexplained.push_back(made.wanted[lead]);
+    if (!contains(made.unexplained, made.wanted[lead])) made.unexplained.push_back(made.wanted[lead]);
   }
   mend(account, made);
   return made;

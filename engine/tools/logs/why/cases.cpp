@@ -113,7 +113,7 @@ Cases leaderless_cases(const History& history, const Chronicle& chronicle) {
       for (const Event& event :
            history.between(fact.from_us - kNearbyUs, fact.until_us + (ended ? 0 : kNearbyUs))) {
         if (!Like{Kind::PeerDown, member}(event) || event.peer == kNobody) continue;
-        if (spells->contains(event.peer) || is_in(fact.others, event.peer)) continue;
+        if (spells->contains(event.peer) || contains(fact.others, event.peer)) continue;
         add_member(fact.others, event.peer);
         fact.lines.insert(fact.lines.begin(), &event);
       }

@@ -27,16 +27,16 @@ void compare(const Belonging& before, const Belonging& after, const Event& event
     changes.push_back({kind, member, event.time_us, &event});
   };
   for (const MemberId member : after.voters) {
-    if (!is_in(before.voters, member))
-      add(is_in(before.learners, member) ? Did::Promoted : Did::AddedVoter, member);
+    if (!contains(before.voters, member))
+      add(contains(before.learners, member) ? Did::Promoted : Did::AddedVoter, member);
   }
   for (const MemberId member : after.learners) {
-    if (!is_in(before.learners, member))
-      add(is_in(before.voters, member) ? Did::Demoted : Did::AddedLearner, member);
+    if (!contains(before.learners, member))
+      add(contains(before.voters, member) ? Did::Demoted : Did::AddedLearner, member);
   }
   for (const auto* list : {&before.voters, &before.learners}) {
     for (const MemberId member : *list) {
-      if (!is_in(after.voters, member) && !is_in(after.learners, member)) add(Did::Removed, member);
+      if (!contains(after.voters, member) && !contains(after.learners, member)) add(Did::Removed, member);
     }
   }
 }
@@ -143,7 +143,7 @@ std::vector<Change> find_changes(const History& history, const std::vector<Leade
     const auto leads = [&](const LeaderTerm& leader_term) {
       return leader_term.member == event.self && covers(leader_term, event.time_us);
     };
-    if (is_in(recent, told) && !any_of(index.find(leader_terms, event.time_us, event.time_us), leads))
+    if (contains(recent, told) && !any_of(index.find(leader_terms, event.time_us, event.time_us), leads))
       continue;
     if (now.voters.empty()) {
       // Before the first configuration, there was the same with any member that is removed at that moment.
@@ -183,10 +183,11 @@ void end_with_process(const Chronicle& chronicle, LeaderTerm& leader_term) {
 // A removed leader hears no majority, because nobody answers it. The others miss it.
 void end_with_removal(const Chronicle& chronicle, LeaderTerm& leader_term) {
   const std::vector<Change>& all = chronicle.changes;
-  const auto from =
-      after_all(all, [&](const Change& change) { return change.time_us < leader_term.from_us; });
-  const auto end = std::max(
-      from, after_all(all, [&](const Change& change) { return change.time_us <= leader_term.until_us; }));
+  const auto from = std::ranges::partition_point(
+      all, [&](const Change& change) { return change.time_us < leader_term.from_us; });
+  const auto end = std::max(from, std::ranges::partition_point(all, [&](const Change& change) {
+                              return change.time_us <= leader_term.until_us;
+                            }));
   const auto removal = std::find_if(from, end, [&](const Change& change) {
     return change.kind == Change::Kind::Removed && change.member == leader_term.member;
   });
@@ -233,7 +234,7 @@ bool repeats_settled(const History& history, const Event& last) {
 ClusterSize find_size(const History& history, const Chronicle& chronicle) {
   const MemberList outsiders = find_outsiders(history);
   const MemberList seen = filtered(history.everyone(), [&](MemberId id) {
-    return !history.member(id).is_client && !history.member(id).may_be_alias && !is_in(outsiders, id);
+    return !history.member(id).is_client && !history.member(id).may_be_alias && !contains(outsiders, id);
   });
   const std::size_t at_least = count_of(seen, [&](MemberId id) {
     return membership_before(chronicle, id, history.end_us() + 1).as != Membership::As::Nothing;
@@ -244,10 +245,10 @@ ClusterSize find_size(const History& history, const Chronicle& chronicle) {
   add_members(listed, history.learners(*list));
   const Configuration& names = history.collection().configuration(*list);
   const std::size_t length = names.voters.size() + names.learners.size();
-  const std::size_t left = count_of(listed, [&](MemberId id) { return is_in(outsiders, id); });
+  const std::size_t left = count_of(listed, [&](MemberId id) { return contains(outsiders, id); });
   // A log without an id may be that of any listed member.
   const auto is_beyond = [&](MemberId id) {
-    return !is_in(listed, id) && !(history.member(id).has_log() && history.member(id).id.empty());
+    return !contains(listed, id) && !(history.member(id).has_log() && history.member(id).id.empty());
   };
   if (left == 0 && seen.size() <= length && !any_of(seen, is_beyond) && repeats_settled(history, *list))
     return {length, true};
@@ -276,7 +277,7 @@ Chronicle make_chronicle(const History& history) {
     if (const std::optional<Outage> cut = unreported_cut(history, chronicle, leader_term))
       chronicle.outage_index.add(chronicle.outages.emplace_back(*cut));
   }
-  sort_by(chronicle.outages, &Outage::from_us);
+  std::ranges::stable_sort(chronicle.outages, {}, &Outage::from_us);
   chronicle.outage_index = SpanIndex(chronicle.outages);
   chronicle.leader_term_index = SpanIndex(chronicle.leader_terms);
   const auto lacks = [](const Process& process) { return !process.pre_vote.value_or(true); };
@@ -312,7 +313,7 @@ std::size_t voters_at(const History& history, const Chronicle& chronicle, TimeUs
   return count_of(history.everyone(), [&](MemberId member) {
     const bool changes = any_of(chronicle.changes, [&](const Change& one) { return one.member == member; });
     return changes ? membership_before(chronicle, member, time_us).as == Membership::As::Voter
-                   : is_in(chronicle.voters, member);
+                   : contains(chronicle.voters, member);
   });
 }
 

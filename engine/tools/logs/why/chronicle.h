@@ -72,7 +72,7 @@ struct Outage {
   bool is_beginning_seen() const { return kind != Kind::Down || !signs.empty(); }
   // Whether the members may have been running, and so may have been candidates.
   bool is_of_network() const { return kind == Kind::CutOff || kind == Kind::Unknown; }
-  bool has(MemberId member) const { return is_in(members, member); }
+  bool has(MemberId member) const { return contains(members, member); }
   bool is_down(MemberId member) const { return kind == Kind::Down && has(member); }
   bool is_paused(MemberId member) const { return kind == Kind::StoodStill && has(member); }
 };

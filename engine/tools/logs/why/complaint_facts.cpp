@@ -14,9 +14,9 @@ constexpr TimeUs kCalmAgainUs = 120 * kSecondUs;  // a complaint that is not rep
 bool has_ended(In in, bool (*ends)(const Event&)) {
   const Fact& about = in.about;
   const auto mends = [&](const Event& event) {
-    if (!is_in(about.members, event.self)) return false;
+    if (!contains(about.members, event.self)) return false;
     if (about.others.empty()) return ends(event);
-    return is_heard(event) && is_in(about.others, event.peer);
+    return is_heard(event) && contains(about.others, event.peer);
   };
   const auto goes_on = [&](MemberId member) {
     return in.history.tells_of(member, about.until_us + kCalmAgainUs, in.history.end_us());
@@ -31,7 +31,7 @@ Answer is_over(In in) { return holds(has_ended(in, knows_leader)); }
 Answer is_passing(In in) {
   if (in.about.until_us - in.about.from_us >= 3 * kNearbyUs) return std::nullopt;
   const Event* last = last_of(in.history.until(in.about.until_us), [&](const Event& event) {
-    return is_in(in.about.members, event.self) &&
+    return contains(in.about.members, event.self) &&
            (is_start(event) || is_role(event) ||
             event.is(Kind::Follows, Kind::TimedOut, Kind::LostLeader, Kind::NoLeader, Kind::CannotStand));
   });
@@ -109,12 +109,13 @@ Answer detail_was_away(In in) {
 // logs end does not count, because all members may have been killed together.
 Answer fails_without_outage(In in) {
   const auto is_side = [&](MemberId member) {
-    return is_in(in.about.members, member) || is_in(in.about.others, member);
+    return contains(in.about.members, member) || contains(in.about.others, member);
   };
   const auto excuses = [&](const Event& event) {
     if (is_coming_or_going(event))
       return is_side(event.is(Kind::Added, Kind::Removed) ? event.peer : event.self);
-    return event.is(Kind::PeerDown) && event.reason == Reason::Closed && is_in(in.about.others, event.peer);
+    return event.is(Kind::PeerDown) && event.reason == Reason::Closed &&
+           contains(in.about.others, event.peer);
   };
   return holds(
       !is_in_outage(in, in.about.from_us, in.about.until_us) &&

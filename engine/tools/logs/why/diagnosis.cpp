@@ -47,7 +47,7 @@ Answer repeats_of(const History& history, const Chronicle& chronicle, const Draf
   if (is_shared(*draft.cause) || draft.scopes.size() < 2) return std::nullopt;
   Fact repeats{{}, draft.all.from_us};
   repeats.others = filtered(draft.all.members, [&](MemberId one) {
-    return !is_in(draft.principal.members, one) && !is_removed(history, chronicle, one);
+    return !contains(draft.principal.members, one) && !is_removed(history, chronicle, one);
   });
   const bool once =
       all_of(draft.scopes, [&](const Fact& scope) { return scope.from_us == repeats.from_us; });
@@ -71,7 +71,7 @@ class Doctor {
       const bool grave = draft.moved_leader || draft.no_writes || draft.lasts || draft.cause->lasts;
       return !grave ? 2 : draft.cause->planned ? 1 : 0;
     };
-    sort_by(drafts_, rank);
+    std::ranges::stable_sort(drafts_, {}, rank);
     Diagnosis diagnosis;
     diagnosis.findings = mapped(drafts_, [this](const Draft& draft) { return finding_of(draft); });
     diagnosis.healthy = drafts_.empty() && !chronicle_.leader_terms.empty();
@@ -127,7 +127,7 @@ class Doctor {
     if (draft.cause == &cause || both_fell || (!by_fall && !graver)) return false;
     // Trouble with one peer does not explain trouble with another one.
     const auto is_new = [&](MemberId peer) {
-      return !is_in(draft.all.members, peer) && !is_in(draft.all.others, peer);
+      return !contains(draft.all.members, peer) && !contains(draft.all.others, peer);
     };
     if (draft.cause->about == "line" && draft.cause->explains < Symptom::Down &&
         !draft.all.others.empty() && one.leader_term == nullptr && any_of(scope.others, is_new))
@@ -149,7 +149,8 @@ class Doctor {
     const MemberList& concerned = is_about_peer && !isolates ? scope.others : scope.members;
     return any_of(draft.scope_index.find(draft.scopes, from_us, until_us), [&](const Fact& known) {
       if (bystander && known.members == bystander->members) return false;
-      const bool shared = any_of(concerned, [&](MemberId member) { return is_in(known.members, member); });
+      const bool shared =
+          any_of(concerned, [&](MemberId member) { return contains(known.members, member); });
       return (shared || (cause.symptom == Symptom::Election && !is_about_peer)) &&
              touches(known, from_us, until_us);
     });
@@ -201,7 +202,7 @@ class Doctor {
       TimeUs from_us = sync->time_us - sync->duration_us;
       if (one.leader_term != nullptr && !one.leader_term->before)
         from_us = std::max(from_us, one.leader_term->from_us);
-      if (!is_in(one.fact.members, sync->self) || from_us >= gap.from_us) continue;
+      if (!contains(one.fact.members, sync->self) || from_us >= gap.from_us) continue;
       gap.amount_us += gap.from_us - from_us;
       gap.from_us = from_us;
       if (gap.bound != Fact::Bound::AtLeast) gap.bound = Fact::Bound::About;

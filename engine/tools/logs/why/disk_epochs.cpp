@@ -87,7 +87,7 @@ DiskEpochs::DiskEpochs(const History& history)
 bool DiskEpochs::is_sure(const Event& event) const {
   const bool is_core =
       is_one_of(event.dialect, Dialect::Etcd, Dialect::Tikv) && shows_start(history_.process(event));
-  return !event.guessed && !is_in(doubtful_, event.self) && (is_core || is_generic(event.dialect));
+  return !event.guessed && !contains(doubtful_, event.self) && (is_core || is_generic(event.dialect));
 }
 
 bool DiskEpochs::any_between(const std::vector<TimeUs>& times, const Event& a, const Event& b) {

@@ -35,7 +35,7 @@ Answer listed_later(In in) {
   if (last == nullptr || !last->is(Kind::Configuration) || last->time_us < in.about.until_us)
     return std::nullopt;
   const auto is_listed = [&](MemberId member) {
-    return is_in(in.history.voters(*last), member) || is_in(in.history.learners(*last), member);
+    return contains(in.history.voters(*last), member) || contains(in.history.learners(*last), member);
   };
   return holds(any_of(in.about.others, is_listed), {{}, last->time_us, last->time_us, 0, {last}});
 }
@@ -59,8 +59,8 @@ Answer clock_was_corrected(In in) {
 // The case's member reaches none of the other members, of which there are several.
 Answer reaches_none(In in) {
   const auto is_listed = [&](MemberId member) {
-    return in.history.member(member).is_client || is_in(in.about.members, member) ||
-           is_in(in.about.others, member);
+    return in.history.member(member).is_client || contains(in.about.members, member) ||
+           contains(in.about.others, member);
   };
   return holds(in.about.others.size() > 1 && all_of(in.history.everyone(), is_listed));
 }
@@ -69,7 +69,7 @@ Answer reaches_none(In in) {
 // the terms of the writer and the peer.
 Answer outranks_leader(In in) {
   const LeaderTerm* leader = leader_at(in.chronicle, in.about.until_us);
-  if (leader == nullptr || !is_in(in.about.others, leader->member)) return std::nullopt;
+  if (leader == nullptr || !contains(in.about.others, leader->member)) return std::nullopt;
   if (leader->ending != Ending::GoesOn && !leader->begun->is(Kind::LowerTerm)) return std::nullopt;
   Fact fact = in.about;
   fact.number = fact.lines[0]->term;
@@ -81,7 +81,7 @@ Answer outranks_leader(In in) {
 Answer keeps_leading(In in) {
   const TimeUs later_us = in.about.until_us + 3 * in.history.timeout_us();
   const LeaderTerm* leader = leader_at(in.chronicle, later_us);
-  return holds(leader != nullptr && is_in(in.about.members, leader->member) &&
+  return holds(leader != nullptr && contains(in.about.members, leader->member) &&
                leader->from_us <= in.about.until_us && leader->ending != Ending::HandedOver &&
                in.history.tells_of(leader->member, later_us));
 }
@@ -166,7 +166,7 @@ Answer useless_address(In in) {
     };
     const bool useless =
         is_anywhere(address) || (is_loopback(address) && (spread || any_of(in.history.members(), shares)));
-    if (!useless || is_in(found.members, member)) return;
+    if (!useless || contains(found.members, member)) return;
     add_member(found.members, member);
     found.detail = address;
     if (in.history.member(member).name != address) found.other_detail = in.history.member(member).name;
@@ -179,7 +179,7 @@ Answer useless_address(In in) {
   };
   for (const Event& event : nearby(in)) {
     const Names::Id own = event.is(Kind::Advertises) ? event.detail : in.history.process(event).address;
-    if (is_in(in.about.members, event.self)) check(event.self, in.history.text(own), event);
+    if (contains(in.about.members, event.self)) check(event.self, in.history.text(own), event);
     if (!has_peer(event) || !concerns(in.about.members, event) || is_heard(event)) continue;
     const Member& peer = in.history.member(event.peer);
     check(event.peer, peer.address.empty() ? peer.name : peer.address, event);
@@ -223,7 +223,7 @@ Answer pre_votes_ignored(In in) {
     if (knows_leader(event) || event.is(Kind::Follower)) missed = nullptr;
     const bool ignores = event.is(Kind::RefusedVote) && event.reason == Reason::HasLeader && event.pre_vote;
     if (!ignores || missed == nullptr || missed->term != event.term || is_hashicorp(event)) continue;
-    if (!is_in(in.about.members, event.self)) continue;
+    if (!contains(in.about.members, event.self)) continue;
     Fact fact = in.about;
     fact.lines = {&event, missed};
     return fact;
@@ -248,7 +248,7 @@ Answer never_joined(In in) {
   const Event* request = last_of(nearby(in), [&](const Event& event) {
     return event.is(Kind::AskedVote) && event.log.term == 1 && event.term > 2 &&
            (is_etcd || event.log.index <= in.history.members().size()) &&
-           is_in(in.about.members, event.self);
+           contains(in.about.members, event.self);
   });
   return request == nullptr ? Answer() : Fact{.number = request->term};
 }
@@ -257,7 +257,7 @@ Answer never_joined(In in) {
 Answer silent_voters(In in) {
   MemberList silent;
   for (const Event& event : during(in)) {
-    if (is_in(in.about.members, event.self) && event.is(Kind::TimedOut))
+    if (contains(in.about.members, event.self) && event.is(Kind::TimedOut))
       add_members(silent, in.history.members_of(in.history.collection().configuration(event).silent));
   }
   return holds(!silent.empty(), {silent});
@@ -267,7 +267,7 @@ Answer silent_voters(In in) {
 Answer began_anew(In in) {
   const Event* led = nullptr;
   for (const Event& event : in.history.until(in.about.until_us + kNearbyUs)) {
-    if (!is_in(in.about.members, event.self) || event.dialect != Dialect::Etcd) continue;
+    if (!contains(in.about.members, event.self) || event.dialect != Dialect::Etcd) continue;
     if (knows_leader(event) && event.term > 1) led = &event;
     const bool is_first = event.is(Kind::Follower) && event.term == 1 && event.time_us >= in.about.from_us;
     if (led == nullptr || !is_first || event.process == led->process) continue;
@@ -340,7 +340,8 @@ MemberList rejecting_voters(In in) {
 // Those of them that do not give the candidate's older log as their reason.
 Answer other_rejections(In in) {
   const MemberList ahead = ask(in, "about:refused_vote/older_log").value_or(Fact()).members;
-  const MemberList rest = filtered(rejecting_voters(in), [&](MemberId one) { return !is_in(ahead, one); });
+  const MemberList rest =
+      filtered(rejecting_voters(in), [&](MemberId one) { return !contains(ahead, one); });
   return holds(!rest.empty(), {rest});
 }
 
@@ -350,7 +351,7 @@ Answer withheld_votes(In in) {
   add_members(answered, ask(in, "by:got_vote").value_or(Fact()).others);
   add_members(answered, ask(in, "about:cast_vote").value_or(Fact()).members);
   const MemberList rest = filtered(ask(in, "by:asked_vote").value_or(Fact()).others,
-                                   [&](MemberId one) { return !is_in(answered, one); });
+                                   [&](MemberId one) { return !contains(answered, one); });
   return holds(!rest.empty(), {rest});
 }
 
@@ -377,7 +378,7 @@ Answer missed_leader(In in) {
     if (leader_term == nullptr || event.time_us < leader_term->from_us + margin_us ||
         (leader_term->ending != Ending::GoesOn && event.time_us > leader_term->until_us - margin_us))
       continue;
-    if (is_in(led, event.self) || !shows_start(in.history.process(event)))
+    if (contains(led, event.self) || !shows_start(in.history.process(event)))
       join(all, fact_of(in.history, event));
   }
   return all;
@@ -524,7 +525,7 @@ const NamedFact* fact_named(std::span<const NamedFact> facts, std::string_view n
 }  // namespace
 
 void Fact::prove(const Event* line) {
-  if (line != nullptr && !is_in(lines, line) && lines.size() < kMaxEvidence) lines.push_back(line);
+  if (line != nullptr && !contains(lines, line) && lines.size() < kMaxEvidence) lines.push_back(line);
 }
 
 void Fact::join(const Fact& more) {
@@ -586,14 +587,14 @@ bool fail_after_connecting(const History& history, const MemberList& members, Ti
 bool is_removed(const History& history, const Chronicle& chronicle, MemberId member) {
   // Consul and Nomad remove a dead server by themselves, and add it again when it starts.
   if (history.program() == Dialect::Hashicorp && history.product() != product_named("vault")) return false;
-  if (is_in(chronicle.voters, member)) return false;
+  if (contains(chronicle.voters, member)) return false;
   const Membership now = membership_before(chronicle, member, history.end_us() + 1);
   if (now.since != nullptr) return now.as == Membership::As::Nothing;
   // A forced recovery shows no change: its survivor starts with fewer voters, and is elected.
   const Event* last =
       last_of(history.events(), [&](const Event& event) { return !history.voters(event).empty(); });
-  if (last == nullptr || is_in(history.learners(*last), member)) return false;
-  const auto lists_it = [&](const Event& event) { return is_in(history.voters(event), member); };
+  if (last == nullptr || contains(history.learners(*last), member)) return false;
+  const auto lists_it = [&](const Event& event) { return contains(history.voters(event), member); };
   const auto wins = [&](const Event& event) {
     return event.is(Kind::Leader) && event.process == last->process;
   };

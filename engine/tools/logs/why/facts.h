@@ -98,7 +98,7 @@ inline Answer holds(bool truth, Fact fact = {}) { return truth ? Answer(std::mov
 Fact fact_of(const History& history, const Event& event);
 Fact fact_of(const Outage& outage);
 inline bool concerns(const MemberList& members, const Event& event) {
-  return is_in(members, event.self) || is_in(members, event.peer);
+  return contains(members, event.self) || contains(members, event.peer);
 }
 inline std::span<const Event> nearby(In in) {
   return in.history.between(in.about.from_us - kNearbyUs, in.about.until_us + kNearbyUs);

@@ -22,7 +22,8 @@ constexpr int kCalmTimeouts = 6;  // a follower misses its leader after two, if 
 const LeaderTerm* successor(const Chronicle& chronicle, const LeaderTerm& leader_term) {
   const auto& all = chronicle.leader_terms;
   const TimeUs next_us = std::max(leader_term.until_us, leader_term.from_us + 1);
-  const auto later = after_all(all, [&](const LeaderTerm& one) { return one.from_us < next_us; });
+  const auto later =
+      std::ranges::partition_point(all, [&](const LeaderTerm& one) { return one.from_us < next_us; });
   constexpr std::ptrdiff_t kMaxAtOnce = 16;
   for (auto other = later; other != all.begin() && later - other < kMaxAtOnce;) {
     --other;
@@ -250,7 +251,7 @@ Answer returner(In in) {
   Fact fact{found.members, outage == nullptr ? leader_term.until_us : outage->from_us,
             leader_term.until_us};
   for (const Event& event : in.history.between(leader_term.from_us, leader_term.until_us)) {
-    const bool stands = event.is(Kind::Candidate) && is_in(found.members, event.self);
+    const bool stands = event.is(Kind::Candidate) && contains(found.members, event.self);
     if (stands && ++fact.count == 1) fact.prove(&event);
   }
   if (found.term > leader_term.term + 1) fact.number = found.term;
@@ -349,7 +350,7 @@ Answer bystander(In in) {
   const Answer sent = term_sender(in);
   if (!sent || in.leader_term->ending == Ending::NoQuorum) return std::nullopt;
   const auto stands = [&](const Event& event) {
-    return seeks_votes(event) && is_in(sent->others, event.self);
+    return seeks_votes(event) && contains(sent->others, event.self);
   };
   return holds(!shortly_before(in, stands), {sent->others});
 }

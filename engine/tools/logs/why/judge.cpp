@@ -148,7 +148,7 @@ class Judge {
                 text(name(leader->self), " and ", name(event.self), " both lead term ", event.term));
       }
     }
-    if (!is_in(leaders, &event)) leaders.push_back(&event);
+    if (!contains(leaders, &event)) leaders.push_back(&event);
   }
 
   // Two names in the log of one process are two servers. Different processes may have different names for the same one.

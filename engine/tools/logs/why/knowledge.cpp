@@ -159,14 +159,14 @@ const Remedy& Knowledge::remedy_for(const Cause& cause, ProductId product, std::
     const bool older = version_in(version) < version_in(remedy.versions);
     const bool in_range =
         remedy.versions.empty() || (!version.empty() && older == (remedy.versions[0] == '<'));
-    return in_range && is_in(remedy.causes, cause.name);
+    return in_range && contains(remedy.causes, cause.name);
   });
   return found != nullptr ? *found : cause.remedy;
 }
 
 const Procedure* Knowledge::procedure_for(const Remedy& remedy, ProductId product) const {
   return row_for(procedures, product,
-                 [&](const Procedure& procedure) { return is_in(procedure.names, remedy.procedure); });
+                 [&](const Procedure& procedure) { return contains(procedure.names, remedy.procedure); });
 }
 
 base::Result<Knowledge> load_knowledge(const std::vector<TableFile>& files) {

@@ -32,7 +32,7 @@ class LeaderTerms {
       date_back(begin(*ignored, ignored->peer, ignored->other_term), history_.begin_us());
     for (State& state : of_) finish(state, nullptr);
     std::vector<LeaderTerm> all(leader_terms_.begin(), leader_terms_.end());
-    sort_by(all, [](const LeaderTerm& leader_term) {
+    std::ranges::stable_sort(all, {}, [](const LeaderTerm& leader_term) {
       return std::tuple(leader_term.from_us, leader_term.term, leader_term.member);
     });
     // If a leader does not name its successor, it is the next leader.

@@ -48,7 +48,8 @@ Answer lines_near(In in) { return gather(in, nearby(in), &in.about.members); }
 Answer lines_with(In in, MemberId Event::* side) {
   Answer all;
   for (const Event& event : nearby(in)) {
-    if (is_in(in.about.members, event.*side) && matches(in, event)) join(all, fact_of(in.history, event));
+    if (contains(in.about.members, event.*side) && matches(in, event))
+      join(all, fact_of(in.history, event));
   }
   return all;
 }
@@ -56,8 +57,8 @@ Answer lines_with(In in, MemberId Event::* side) {
 Answer lines_for_each_peer(In in) {
   const Answer all = lines_with(in, &Event::self);
   const auto lacks_line = [&](const Event& event) {
-    return is_broken_connection(event) && is_in(in.about.members, event.self) && event.peer != kNobody &&
-           !is_in(all->others, event.peer);
+    return is_broken_connection(event) && contains(in.about.members, event.self) && event.peer != kNobody &&
+           !contains(all->others, event.peer);
   };
   return holds(all && !any_of(nearby(in), lacks_line));
 }
@@ -99,7 +100,7 @@ Answer majority_says(In in) {
   Answer all;
   MemberList saying;  // they have not known a leader since
   for (const Event& event : in.history.events()) {
-    if (matches(in, event) && is_in(in.chronicle.voters, event.self)) {
+    if (matches(in, event) && contains(in.chronicle.voters, event.self)) {
       join(all, fact_of(in.history, event));
       add_member(saying, event.self);
     }

@@ -36,7 +36,8 @@ LivenessEvidence::LivenessEvidence(const History& history)
 }
 
 std::span<const Event* const> LivenessEvidence::before(MemberId member, TimeUs until_us) const {
-  const auto end = after_all(of_[member], [&](const Event* heard) { return heard->time_us < until_us; });
+  const auto end = std::ranges::partition_point(
+      of_[member], [&](const Event* heard) { return heard->time_us < until_us; });
   return {of_[member].data(), std::to_address(end)};
 }
 
@@ -48,7 +49,7 @@ TimeUs LivenessEvidence::last_us(MemberId member, TimeUs from_us, TimeUs until_u
 TimeUs LivenessEvidence::last_across(const MemberList& some, TimeUs until_us) const {
   TimeUs last_us = 0;
   for (const auto& [pair, times] : contacts_) {
-    if (is_in(some, pair.first) == is_in(some, pair.second)) continue;
+    if (contains(some, pair.first) == contains(some, pair.second)) continue;
     const auto later = std::lower_bound(times.begin(), times.end(), until_us);
     if (later != times.begin()) last_us = std::max(last_us, *std::prev(later));
   }
@@ -58,13 +59,13 @@ TimeUs LivenessEvidence::last_across(const MemberList& some, TimeUs until_us) co
 bool LivenessEvidence::by_others(MemberId member, const MemberList& but, TimeUs from_us,
                                  TimeUs until_us) const {
   const auto heard = before(member, until_us).subspan(before(member, std::min(from_us, until_us)).size());
-  return any_of(heard, [&](const Event* one) { return !is_in(but, one->self); });
+  return any_of(heard, [&](const Event* one) { return !contains(but, one->self); });
 }
 
 bool LivenessEvidence::is_kept(MemberId member, const MemberList& but, TimeUs from_us,
                                TimeUs until_us) const {
   return any_of(indexes_[member].find(to_[member], from_us, from_us), [&](const Connection& connection) {
-    return connection.from_us < from_us && connection.until_us > until_us && !is_in(but, connection.by);
+    return connection.from_us < from_us && connection.until_us > until_us && !contains(but, connection.by);
   });
 }
 

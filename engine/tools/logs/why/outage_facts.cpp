@@ -33,14 +33,14 @@ Answer stayed_away(In in) {
   const Outage& outage = *in.outage;
   const MemberList witnesses = mapped(outage.signs, &Event::self);
   const auto tells_return = [&](const Event& event) {
-    return is_heard(event) && is_in(witnesses, event.self);
+    return is_heard(event) && contains(witnesses, event.self);
   };
   return holds(!outage.came_back &&
                (outage.was_asked || outage.signs.empty() || any_of(in.history.events(), tells_return)));
 }
 
 Answer late_by_itself(In in) {
-  return holds(is_in(mapped(in.outage->signs, &Event::kind), Kind::LateHeartbeat));
+  return holds(contains(mapped(in.outage->signs, &Event::kind), Kind::LateHeartbeat));
 }
 
 // The members of the outage that may not have been running.

@@ -91,7 +91,7 @@ class Outages {
     for (Outage& outage : find_stalls(history_)) found_.push_back(std::move(outage));
     index_ = SpanIndex(found_);
     join_silences();
-    sort_by(found_, &Outage::from_us);
+    std::ranges::stable_sort(found_, {}, &Outage::from_us);
     return std::move(found_);
   }
 
@@ -105,7 +105,8 @@ class Outages {
   }
   // Returns the member's first run that begins after this time.
   std::vector<std::uint32_t>::const_iterator run_after(MemberId member, TimeUs time_us) const {
-    return after_all(runs(member), [&](std::uint32_t index) { return process(index).first_us <= time_us; });
+    return std::ranges::partition_point(
+        runs(member), [&](std::uint32_t index) { return process(index).first_us <= time_us; });
   }
   // When the process began to take part. A Vault is sealed after a start and takes part only once it is unsealed.
   TimeUs joins_us(std::uint32_t index) const {
@@ -315,8 +316,9 @@ class Outages {
       const MemberList gone = absent();
       for (const MemberId member : gone) add_outage({member});
       // The remaining silences have another cause.
-      std::erase_if(together_,
-                    [&](const Silence& one) { return is_in(gone, one.self) || is_in(gone, one.peer); });
+      std::erase_if(together_, [&](const Silence& one) {
+        return contains(gone, one.self) || contains(gone, one.peer);
+      });
       if (!together_.empty()) explain_network();
     }
   }
@@ -353,14 +355,14 @@ class Outages {
     std::map<MemberId, MemberList> complaining;
     for (const Silence& silence : together_) add_member(complaining[silence.peer], silence.self);
     for (const Silence& silence : together_) {
-      if (silence.refused_us == 0 || is_in(running, silence.peer)) continue;
+      if (silence.refused_us == 0 || contains(running, silence.peer)) continue;
       add_member(refused, silence.peer);
       if (speaks(silence.peer, silence.refused_us, silence.refused_until_us + 1) ||
           is_reached(silence, complaining[silence.peer]) ||
           liveness_.is_kept(silence.peer, complaining[silence.peer], silence.from_us, silence.until_us))
         add_member(running, silence.peer);
     }
-    return filtered(refused, [&](MemberId member) { return !is_in(running, member); });
+    return filtered(refused, [&](MemberId member) { return !contains(running, member); });
   }
 
   void explain_network() {
@@ -494,7 +496,7 @@ class Outages {
     };
     if (outage.members.size() > 1) return any_of(outage.members, has_log) ? Is::CutOff : Is::Unknown;
     const MemberId member = outage.members[0];
-    if (begins_within(outage) || is_in(absent(), member)) return Is::Down;
+    if (begins_within(outage) || contains(absent(), member)) return Is::Down;
     // If only the member's own complaints show the outage, it was running, however brief they are.
     const bool by_itself = complaining_of(member).empty() && !outage.came_back;
     const bool complains = any_of(together_, [&](const Silence& silence) {

@@ -13,8 +13,8 @@ constexpr TimeUs kMissingUs = 5 * kSecondUs;  // how long a member is missing be
 void join_sides(std::vector<MemberList>& sides, const std::set<Pair>& broken) {
   const auto are_apart = [&](const auto& one, const auto& other) {
     return any_of(broken, [&](const Pair& pair) {
-      return (is_in(one, pair.first) && is_in(other, pair.second)) ||
-             (is_in(one, pair.second) && is_in(other, pair.first));
+      return (contains(one, pair.first) && contains(other, pair.second)) ||
+             (contains(one, pair.second) && contains(other, pair.first));
     });
   };
   for (std::size_t i = 0; i < sides.size(); ++i) {
@@ -63,11 +63,11 @@ bool Callers::calls(MemberId member, TimeUs from_us, TimeUs until_us) const {
   };
   if (!leads_.contains(member)) return true;
   const std::vector<Span>& spans = leads_.at(member);
-  auto first =
-      after_all(spans, [&](const Span& span) { return span.from_us <= std::min(from_us, until_us); });
+  auto first = std::ranges::partition_point(
+      spans, [&](const Span& span) { return span.from_us <= std::min(from_us, until_us); });
   if (first != spans.begin()) --first;
-  const auto end =
-      after_all(spans, [&](const Span& span) { return span.from_us <= std::max(from_us, until_us); });
+  const auto end = std::ranges::partition_point(
+      spans, [&](const Span& span) { return span.from_us <= std::max(from_us, until_us); });
   return std::any_of(first, end, lasts);
 }
 
@@ -104,16 +104,16 @@ std::vector<MemberList> find_sides(const History& history, const Callers& caller
     // The side that lost most connections was probably the one cut off. If two sides lost each other, the one
     // that does not report it was probably cut off.
     const auto suspicion = [&](const MemberList& side) {
-      const auto has = [&](MemberId member) { return is_in(side, member); };
+      const auto has = [&](MemberId member) { return contains(side, member); };
       const auto lost =
           count_of(breaks.broken, [&](const Pair& pair) { return has(pair.first) != has(pair.second); });
       return std::pair(lost, !any_of(breaks.complaining, has));
     };
-    sort_by(sides, suspicion);
+    std::ranges::stable_sort(sides, {}, suspicion);
     join_sides(sides, breaks.broken);
   }
   const auto weight = [&](const MemberList& side) { return std::pair(side.size(), count_of(side, tells)); };
-  sort_by(sides, weight, std::greater());
+  std::ranges::stable_sort(sides, std::greater(), weight);
   return sides;
 }
 

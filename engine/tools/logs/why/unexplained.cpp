@@ -62,7 +62,7 @@ void rank_templates(const History& history, const Diagnosis& diagnosis, std::vec
     return lines.level == Level::Fatal && lines.first;
   });
   if (fatal != nullptr) troubles.push_back(onset_us(history, *fatal));
-  sort_by(all, [&](const Template* lines) {
+  std::ranges::stable_sort(all, {}, [&](const Template* lines) {
     const TimeUs from_us = lines->first ? onset_us(history, *lines) : 0;
     const bool is_near = lines->first && any_of(troubles, [&](TimeUs trouble_us) {
                            return from_us >= trouble_us - kLeadUpUs && from_us <= trouble_us + kNearbyUs;

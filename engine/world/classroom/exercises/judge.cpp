@@ -1,6 +1,7 @@
 // Judges work by replaying it.
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "base/encoding.h"
@@ -128,9 +129,8 @@ bool fits_budget(const lab::Scenario& scenario, EventBudget& budget) {
 std::vector<sim::Property> broken_in(const lab::Scenario& scenario) {
   lab::Run run(std::make_shared<const lab::Scenario>(scenario));
   run.run_until(scenario.end_us(), lab::journal_of(scenario));
-  std::vector<sim::Property> broken;
-  for (const sim::Violation& violation : run.world().violations()) broken.push_back(violation.property);
-  return broken;
+  return run.world().violations() | std::views::transform(&sim::Violation::property) |
+         std::ranges::to<std::vector<sim::Property>>();
 }
 
 // Students who look for a bug must see that there is one, but not which. Returns what is wrong with that, or an empty

@@ -16,10 +16,6 @@ constexpr std::string_view kGroup = "## ";
 constexpr std::string_view kWord = "### ";
 constexpr std::string_view kAlso = " · also: ";
 
-bool starts_with(std::string_view text, std::string_view with) {
-  return text.substr(0, with.size()) == with;
-}
-
 char small(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
 bool is_same(std::string_view a, std::string_view b) {
@@ -112,7 +108,7 @@ base::Result<std::vector<Term>> read_glossary(std::string_view markdown) {
   };
   for (const std::string_view line : lines_of(markdown)) {
     ++number;
-    begun = begun || starts_with(line, kGroup);
+    begun = begun || line.starts_with(kGroup);
     if (!begun) continue;
     if (line.empty()) {
       if (expects == Expects::MoreText) expects = Expects::Source;
@@ -120,8 +116,8 @@ base::Result<std::vector<Term>> read_glossary(std::string_view markdown) {
     }
     switch (expects) {
       case Expects::Word:
-        if (starts_with(line, kGroup)) continue;
-        if (!starts_with(line, kWord) || line.size() == kWord.size()) return wrong("\"### word\"", line);
+        if (line.starts_with(kGroup)) continue;
+        if (!line.starts_with(kWord) || line.size() == kWord.size()) return wrong("\"### word\"", line);
         terms.push_back({std::string(line.substr(kWord.size())), {}, {}, {}});
         expects = Expects::Text;
         break;

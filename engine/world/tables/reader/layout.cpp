@@ -1,6 +1,7 @@
 #include "tables/reader/layout.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "base/strings.h"
@@ -398,8 +399,7 @@ base::Status join_blocks(Sheet& sheet) {
   }
   // A single word above numbers is a title, unless it is "leader".
   if (blocks.empty() || (blocks.size() == 1 && !parsed[blocks[0].first].label.has_role)) return {};
-  for (auto block = blocks.rbegin(); block != blocks.rend(); ++block) {
-    const auto [name, end] = *block;
+  for (const auto& [name, end] : blocks | std::views::reverse) {
     TextRow row{.line = sheet.rows[name].line, .cells = {joined(sheet.rows[name].cells, " ")}};
     const std::size_t name_end = row.cells[0].size();
     for (std::size_t at = name + 1; at < end; ++at) {
