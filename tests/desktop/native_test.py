@@ -221,6 +221,24 @@ def test_the_dialogs_of_the_portal_and_recent_files(open_window, portal, course)
     a_folder_of_logs_is_chosen(desktop, portal, course)
 
 
+def test_full_screen_gives_way_to_a_dialog(open_window, portal):
+    desktop = open_window(*WITH_DIALOGS)
+
+    def width():
+        told = subprocess.check_output(["xdotool", "getwindowgeometry", desktop.window], env=desktop.environment)
+        return int(re.search(rb"Geometry: (\d+)", told)[1])
+
+    desktop.xdotool("windowsize", desktop.window, 1000, 700)
+    desktop.until("a small window", lambda s: width() == 1000)
+    desktop.key("F11")
+    desktop.until("the whole screen", lambda s: width() == 1280)
+    desktop.xdotool("key", "ctrl+o")
+    asked(portal, method="OpenFile")
+    desktop.until("the window again", lambda s: width() == 1000)
+    answer(portal)
+    desktop.until("the whole screen again", lambda s: width() == 1280)
+
+
 # --- no portal -----------------------------------------------------------------------------------------------------
 
 

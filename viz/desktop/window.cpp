@@ -142,7 +142,9 @@ WindowSize Window::size() const {
   return times(units, 1 / units_per_interface_pixel(handle_));
 }
 
-bool Window::is_maximized() const { return glfwGetWindowAttrib(handle_, GLFW_MAXIMIZED) == GLFW_TRUE; }
+bool Window::is_maximized() const {
+  return windowed_ ? windowed_->is_maximized : glfwGetWindowAttrib(handle_, GLFW_MAXIMIZED) == GLFW_TRUE;
+}
 
 std::optional<WindowPosition> Window::position() const {
   if (windowed_) return windowed_->position;
@@ -154,16 +156,30 @@ std::optional<WindowPosition> Window::position() const {
   return at;
 }
 
-// On the monitor that has the window's middle, in its present video mode.
+// On the monitor that has the window's middle, in its present video mode. Wayland does not tell where a window is, and
+// GLFW must name a monitor. So with several, the window is maximized without its frame, which keeps it on its own.
 void Window::toggle_full_screen() {
   if (const std::optional<Placement> last = std::exchange(windowed_, std::nullopt)) {
+    if (glfwGetWindowMonitor(handle_) == nullptr) {
+      glfwSetWindowAttrib(handle_, GLFW_DECORATED, GLFW_TRUE);
+      if (!last->is_maximized) glfwRestoreWindow(handle_);
+      return;
+    }
     return if_supported([&] {
       glfwSetWindowMonitor(handle_, nullptr, last->position.x, last->position.y, last->size.width,
                            last->size.height, GLFW_DONT_CARE);
     });
   }
-  Placement now{position().value_or(WindowPosition()), {}};
+  const std::optional<WindowPosition> corner = position();
+  Placement now{corner.value_or(WindowPosition()), {}, is_maximized()};
   glfwGetWindowSize(handle_, &now.size.width, &now.size.height);
+  int monitors = 0;
+  glfwGetMonitors(&monitors);
+  if (!corner && monitors > 1) {
+    windowed_ = now;
+    glfwSetWindowAttrib(handle_, GLFW_DECORATED, GLFW_FALSE);
+    return glfwMaximizeWindow(handle_);
+  }
   GLFWmonitor* monitor =
       monitor_at({now.position.x + now.size.width / 2, now.position.y + now.size.height / 2});
   if (monitor == nullptr) monitor = glfwGetPrimaryMonitor();
@@ -196,10 +212,13 @@ void Window::fit_monitor(std::optional<WindowPosition> position, bool maximized)
 
 void Window::block_while(const std::function<bool()>& waits) {
   is_blocked_ = true;
+  const bool was_full_screen = glfwGetWindowMonitor(handle_) != nullptr;
+  if (was_full_screen) toggle_full_screen();  // GLFW keeps a full-screen window above the dialog
   glfwSetWindowTitle(handle_,
                      (title_ + " (a dialog is open)").c_str());  // the dialog may be behind the window
   while (waits() && glfwWindowShouldClose(handle_) == GLFW_FALSE) glfwWaitEventsTimeout(0.03);
   glfwSetWindowTitle(handle_, title_.c_str());
+  if (was_full_screen) toggle_full_screen();
   is_blocked_ = false;
   last_s_ = glfwGetTime();
 }

@@ -55,8 +55,8 @@ class Window {
   void tell_news();
   // Calls `job` between two pictures, again and again, until it returns false.
   void between_frames(std::function<bool()> job) { jobs_.push_back(std::move(job)); }
-  // For a dialog of the system: draws nothing and ignores input, until `waits` returns false or the user closes the
-  // window. May be called during a picture, but not from a hook for input.
+  // For a dialog of the system: leaves full screen, draws nothing and ignores input, until `waits` returns false or
+  // the user closes the window. May be called during a picture, but not from a hook for input.
   void block_while(const std::function<bool()>& waits);
 
   void set_title(const std::string& title);
@@ -91,6 +91,7 @@ class Window {
   struct Placement {
     WindowPosition position;
     WindowSize size;  // in the units of the window system
+    bool is_maximized = false;
   };
   std::optional<Placement> windowed_;  // set while it fills the screen
   bool is_closed_ = false;
