@@ -39,7 +39,7 @@ void IdealCore::round(std::size_t batch) {
     }
   }
   std::array<std::uint64_t, 3> last = {members_[0].last, members_[1].last, members_[2].last};
-  std::sort(last.begin(), last.end());
+  std::ranges::sort(last);
   const std::uint64_t commit = last[1];
   for (Member& member : members_) {
     while (member.applied < commit) apply_(member, slot(member, member.applied));

@@ -92,9 +92,7 @@ Longest compare(const std::vector<Span>& writes, const std::vector<Span>& syncs)
   Longest longest;
   for (const Span& write : writes) {
     longest.write = std::max(longest.write, milliseconds(write.ended - write.begun));
-    const auto next =
-        std::lower_bound(syncs.begin(), syncs.end(), write.begun,
-                         [](const Span& sync, Clock::time_point at) { return sync.begun < at; });
+    const auto next = std::ranges::lower_bound(syncs, write.begun, {}, &Span::begun);
     if (next != syncs.end()) longest.disk = std::max(longest.disk, milliseconds(next->ended - write.begun));
   }
   return longest;

@@ -269,7 +269,7 @@ Service measure(const Load& load) {
     shared.error = error.what();
   }
   std::vector<float>& times = shared.milliseconds;
-  std::sort(times.begin(), times.end());
+  std::ranges::sort(times);
   service.error = times.empty() && shared.error.empty() ? "no write was answered" : shared.error;
   if (times.empty()) return service;
   service.writes = static_cast<double>(times.size()) / load.seconds;

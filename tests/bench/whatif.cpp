@@ -48,7 +48,7 @@ int main(int argc, char** argv) {
     longest_s = std::max(longest_s, took_s);
   }
   if (unsafe_s.empty()) return 2;
-  std::sort(unsafe_s.begin(), unsafe_s.end());
+  std::ranges::sort(unsafe_s);
   report.add({"verdict unsafe, median", "s", at_most(1), unsafe_s[unsafe_s.size() / 2]});
   report.add({"longest search", "s", at_most(15), longest_s});
   report.add({"most memory", "MB", count_at_most(500), most_bytes() / 1e6});

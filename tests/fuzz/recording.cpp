@@ -16,8 +16,7 @@ namespace {
 void compare_with_library(std::string_view line) {
   const auto ours = json::JsonView::parse(line);
   const auto theirs = nlohmann::json::parse(line, nullptr, false);
-  if (theirs.is_discarded() || line.starts_with('\xef') || line.find('\0') != std::string_view::npos)
-    return;
+  if (theirs.is_discarded() || line.starts_with('\xef') || line.contains('\0')) return;
   CHECK(ours || ours.error().message.ends_with("levels"), line);
   if (ours && theirs.is_string()) CHECK(ours->text() == theirs.get<std::string>(), line);
 }

@@ -135,7 +135,7 @@ class ClusterRun : public Run {
         holders_.emplace(id, machine.number).first->second != machine.number)
       referee.fail(id, base::text("sends a message without its log, as ",
                                   is_initial(id) ? "an initial" : "a later", " member"));
-    const auto news = std::find_if_not(output.messages.begin(), output.messages.end(), is_keep_alive);
+    const auto news = std::ranges::find_if_not(output.messages, is_keep_alive);
     if (news != output.messages.end()) check_recorded(process.host(), host(news->to));
     for (const Host& host : hosts_) check_lease(host);
   }
@@ -156,8 +156,8 @@ class ClusterRun : public Run {
       return id == receiver.id || known.machines().contains(id) ||
              (!receiver.disk.exists(cluster::kMachineFileName) && has_upgraded_);
     };
-    if (!is_known(sender.id) || !std::all_of(told.machines().begin(), told.machines().end(),
-                                             [&](const auto& machine) { return is_known(machine.first); }))
+    if (!is_known(sender.id) ||
+        !std::ranges::all_of(told.machines(), [&](const auto& machine) { return is_known(machine.first); }))
       referee.fail(sender.id, "sends a message ahead of its roster");
   }
 
@@ -273,7 +273,7 @@ class ClusterRun : public Run {
       return machines_[planned.id].is_admitted() && !is_lost(planned.id) && planned.runs() &&
              (!is_member(planned.id) || planned.process->applied() >= referee.configuration().index);
     };
-    if (forced_ != 0 || !std::all_of(plan_.members.begin(), plan_.members.end(), is_settled)) return;
+    if (forced_ != 0 || !std::ranges::all_of(plan_.members, is_settled)) return;
     stop_all();
     for (Host& host : hosts_) make_release_5(host.disk);
     // That release has no way to tell a machine from its successor unless the id was added in between.
@@ -318,7 +318,7 @@ class ClusterRun : public Run {
     Machine next{.number = ++last_machine_, .lateness = machine.lateness, .has_predecessor = true};
     next.has_old_plan = dice.coin();
     // A stated limit: if all initial members are blank, only the files beside their folders can stop them.
-    const bool has_witness = std::any_of(hosts_.begin(), hosts_.end(), [&](const Host& other) {
+    const bool has_witness = std::ranges::any_of(hosts_, [&](const Host& other) {
       return other.id != lost.id && is_initial(other.id) && machines_[other.id].is_admitted() &&
              !is_lost(other.id);
     });
@@ -413,11 +413,11 @@ class ClusterRun : public Run {
                machine.starts.incarnation <= raft::epoch_at(index);
       });
     };
-    const bool has_losses = std::any_of(machines_.begin(), machines_.end(),
-                                        [](const auto& machine) { return machine.second.has_predecessor; });
+    const bool has_losses =
+        std::ranges::any_of(machines_, [](const auto& machine) { return machine.second.has_predecessor; });
     const member::Configured& newest = referee.configuration();
     return !has_losses || (is_intact(newest.configuration, newest.index) && leader() != nullptr) ||
-           std::all_of(hosts_.begin(), hosts_.end(), [&](const Host& host) {
+           std::ranges::all_of(hosts_, [&](const Host& host) {
              if (!is_member(host.id)) return true;
              if (!host.runs() || is_lost(host.id)) return is_intact(newest.configuration, newest.index);
              return is_intact(host.process->state().node().conf_state(), host.process->applied());

@@ -82,7 +82,7 @@ void Run::disturb_joining(const Process& process, const member::Output& output) 
   const auto appends = [](const raft::Event& event) {
     return event.kind == raft::Event::Kind::EntriesAppended;
   };
-  if (node.match(node.id()) || std::none_of(output.events.begin(), output.events.end(), appends)) return;
+  if (node.match(node.id()) || std::ranges::none_of(output.events, appends)) return;
   is_cut_short_ = dice.one_in(climate_.cut_short_one_in);
   if (!is_cut_short_) return;
   if (setup_.crashes) process.host().calls_to_power_failure = dice.below(6);
@@ -92,9 +92,8 @@ void Run::disturb_joining(const Process& process, const member::Output& output) 
 // A member may wait for room for days, so it must not grow while the cluster is idle.
 void Run::check_full_disks() {
   constexpr std::uint64_t kMaxGrowth = 1000;  // bytes
-  const auto full = std::find_if(hosts_.begin(), hosts_.end(), [](const Host& host) {
-    return host.runs() && host.process->waits_for_room();
-  });
+  const auto full = std::ranges::find_if(
+      hosts_, [](const Host& host) { return host.runs() && host.process->waits_for_room(); });
   if (full == hosts_.end() || !dice.one_in(4)) return;
   heal();
   const std::shared_ptr<Process> process = full->process;
@@ -117,7 +116,7 @@ void Run::check_at_rest(const Host& host) {
   };
   wait_until(host.id, "remove its temporary files", [&] {
     const std::vector<std::string> names = host.disk.names();
-    return !host.runs() || std::none_of(names.begin(), names.end(), is_temporary);
+    return !host.runs() || std::ranges::none_of(names, is_temporary);
   });
   wait_until(host.id, "close its files",
              [&] { return !host.runs() || host.process->open_files() <= kFilesAtRest; });
@@ -142,7 +141,7 @@ bool Run::snapshot_lacks_member(const Host& host) const {
   const raft::Snapshot& snapshot = *state.storage().snapshot().snapshot;
   if (snapshot.index == setup_.first->index) return false;  // the log is complete
   const raft::ConfState members = state.node().conf_state();
-  return std::any_of(hosts_.begin(), hosts_.end(), [&](const Host& other) {
+  return std::ranges::any_of(hosts_, [&](const Host& other) {
     return members.has(other.id) && !snapshot.conf_state.has(other.id);
   });
 }

@@ -210,7 +210,7 @@ class LibraryRun : public Run {
       return host.runs() && host.process->applied() < host.process->state().node().commit();
     };
     const bool has_changed = referee.configuration().index > setup_.first->index ||
-                             std::any_of(hosts_.begin(), hosts_.end(), may_apply_change);
+                             std::ranges::any_of(hosts_, may_apply_change);
     if (has_changed && !has("see_successors_through")) return;
     const bool has_learners = has_changed || !setup_.first->conf_state.learners.empty();
     if (has_learners && !has("answer_older_leaders")) return;

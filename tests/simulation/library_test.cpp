@@ -28,11 +28,10 @@ constexpr std::size_t count_fields() {
 }
 
 std::size_t count_options(std::string_view prefix) {
-  return static_cast<std::size_t>(
-      std::count_if(all_options().begin(), all_options().end(), [&](const Option& option) {
-        return option.name.starts_with(prefix) &&
-               option.name.find('.', prefix.size()) == std::string_view::npos;
-      }));
+  return static_cast<std::size_t>(std::ranges::count_if(all_options(), [&](const Option& option) {
+    return option.name.starts_with(prefix) &&
+           option.name.find('.', prefix.size()) == std::string_view::npos;
+  }));
 }
 
 TEST_CASE("every public option has a row in options.cpp") {

@@ -247,7 +247,7 @@ class OperatorRun {
              (!server.member || server.member->applied() < server.member->node().last_index());
     };
     return sim::is_quorum(committed_.configuration, has_applied) &&
-           std::none_of(servers_.begin(), servers_.end(), has_open_entries);
+           std::ranges::none_of(servers_, has_open_entries);
   }
 
   // Returns nullopt if the guide allows nothing for this server now.
@@ -300,8 +300,7 @@ class OperatorRun {
     for (int tick = 0; tick < kPatience && result_.failure.empty(); tick += 5) {
       keys.push_back(write());
       scheduler_.run_for(5 * kTick);
-      if (std::any_of(keys.begin(), keys.end(),
-                      [&](const auto& key) { return acknowledged_.contains(key); }))
+      if (std::ranges::any_of(keys, [&](const auto& key) { return acknowledged_.contains(key); }))
         return true;
     }
     return false;
@@ -318,7 +317,7 @@ class OperatorRun {
       return false;
     }
     const std::vector<raft::NodeId>& voters = committed_.configuration.voters;
-    if (!std::all_of(voters.begin(), voters.end(), [&](raft::NodeId id) { return runs(id); }))
+    if (!std::ranges::all_of(voters, [&](raft::NodeId id) { return runs(id); }))
       ++result_.checks_with_losses;
     check_data();
     return true;

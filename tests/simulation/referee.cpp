@@ -121,7 +121,7 @@ void Referee::check_candidate(const sim::MemberState& member) {
     const raft::Entries ahead =
         node.entries(node.commit() + 1, node.last_index() + 1, raft::kNoLimit).entries;
     const auto is_change = [](const raft::Entry& entry) { return entry.type != raft::EntryType::Normal; };
-    return std::count_if(ahead.begin(), ahead.end(), is_change) > 1;
+    return std::ranges::count_if(ahead, is_change) > 1;
   };
   if (!is_two_changes_behind(member.node())) return;
   raft::RawNode copy = member.node();

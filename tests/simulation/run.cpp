@@ -274,7 +274,7 @@ void Run::check_failover() {
     const member::Configured& newest = referee.configuration();
     return (leader() != nullptr && leader()->process->state().node().term() > lost_term_) ||
            needs_lost_leader(newest.configuration, newest.index) ||
-           std::any_of(hosts_.begin(), hosts_.end(), is_stranded);
+           std::ranges::any_of(hosts_, is_stranded);
   });
   lost_leader_->is_gone = false;  // for the remaining checks, which need all members
   start(*lost_leader_);

@@ -8,3 +8,5 @@ raftarium_precompile(raftarium_test_support HEADERS <filesystem> <fstream> <iost
 if(EMSCRIPTEN)
   target_compile_options(raftarium_test_support PRIVATE -fexceptions)  # REQUIRE ends a test case by throwing
 endif()
+# Under clang, Debian's doctest includes <ciso646>, which libstdc++ answers with a #warning.
+target_compile_options(raftarium_test_support PUBLIC $<$<CXX_COMPILER_ID:Clang>:-Wno-cpp>)

@@ -38,8 +38,7 @@ struct AnswerCard : classroom::AnswerPlace {
   const lab::Answer* missing_round(const std::vector<std::string>& finished) const {
     for (const lab::Answer* round = chapter->answers.data(); round != answer; ++round) {
       const std::string key = classroom::CourseItem{classroom::CourseItem::Kind::Answer, round->id}.key();
-      if (round->run && round->run->has_choice && std::count(finished.begin(), finished.end(), key) == 0)
-        return round;
+      if (round->run && round->run->has_choice && !std::ranges::contains(finished, key)) return round;
     }
     return nullptr;
   }

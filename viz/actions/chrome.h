@@ -178,19 +178,16 @@ struct Chrome {
   bool can_show(View wanted) const { return closed_views.at(static_cast<std::size_t>(wanted)) == nullptr; }
   bool shows_exercise() const { return card && card->shape == Card::Shape::Task; }  // other than a game
   bool shows_game() const { return card && card->shape == Card::Shape::Game; }
-  bool is_late(const std::string& task) const {
-    return std::find(late.begin(), late.end(), task) != late.end();
-  }
+  bool is_late(const std::string& task) const { return std::ranges::contains(late, task); }
   // Whether the assignment has an exercise, or a turn that earns a point.
   bool has_points(const TaskSet& tasks) const {
-    return std::any_of(scenarios.begin(), scenarios.end(), [&](const ScenarioInfo& info) {
+    return std::ranges::any_of(scenarios, [&](const ScenarioInfo& info) {
       return (info.kind == ScenarioInfo::Kind::Exercise || (info.has_turns && tasks.counts_turns)) &&
              tasks.is_graded(info.name);
     });
   }
   bool is_done(const std::string& task) const {
-    return std::find(done.begin(), done.end(), task) != done.end() ||
-           std::find(followed.begin(), followed.end(), task) != followed.end();
+    return std::ranges::contains(done, task) || std::ranges::contains(followed, task);
   }
 };
 

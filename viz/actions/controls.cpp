@@ -211,8 +211,8 @@ std::span<const Control> file_controls() {
 std::span<const Control> controls() {
   static const std::vector<Control> kControls = [] {
     std::vector<Control> all = make_controls();
-    auto at = std::find_if(all.begin(), all.end(),
-                           [](const Control& one) { return std::string_view(one.name) == "watch"; });
+    auto at =
+        std::ranges::find_if(all, [](const Control& one) { return std::string_view(one.name) == "watch"; });
     for (std::size_t i = 0; i < kMechanisms.size(); ++i, ++at) {
       const Mechanism& one = kMechanisms.at(i);
       at = all.insert(at, {one.control, one.command, one.label, one.question, "", "", cmd::ShowMechanism{i},
@@ -235,7 +235,7 @@ const Control& control_named(std::string_view name) {
 }
 
 const Control& control_of(Act act) {
-  const auto found = std::find_if(controls().begin(), controls().end(), [&](const Control& control) {
+  const auto found = std::ranges::find_if(controls(), [&](const Control& control) {
     const Act* does = std::get_if<Act>(&control.does);
     return does != nullptr && *does == act;
   });

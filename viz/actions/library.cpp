@@ -69,8 +69,9 @@ Miniature thumbnail_of(const sim::World& world) {
 // Counts what makes a miniature interesting: candidates, leaders, crashed servers and cut links.
 std::size_t trouble_in(const Miniature& picture) {
   const std::size_t links = picture.members.size() * (picture.members.size() - 1) / 2;
-  const auto busy = std::count_if(
-      picture.members.begin(), picture.members.end(),
+  const auto busy = std::ranges::count_if(
+
+      picture.members,
       [](const Miniature::Member& one) { return !one.runs || one.role != raft::Role::Follower; });
   return static_cast<std::size_t>(busy) + (picture.open.size() < links ? 1 : 0);
 }

@@ -204,7 +204,7 @@ std::string without_selection(std::string_view query) {
     const auto selecting = {"server", "link", "message", "request", "entry"};
     const bool is_of_inspector =
         (name == "side" || name == "tab") && (value == "member" || value == "none");
-    if (is_of_inspector || std::find(selecting.begin(), selecting.end(), name) != selecting.end()) return;
+    if (is_of_inspector || std::ranges::contains(selecting, name)) return;
     rest += (rest.empty() ? "" : "&") + std::string(name) + (value.empty() ? "" : "=") + std::string(value);
   });
   return rest;
@@ -213,7 +213,7 @@ std::string without_selection(std::string_view query) {
 std::string replay_title(std::string_view text) {
   constexpr std::size_t kMaxTitle = 80;
   std::string line(base::trimmed(text));
-  std::replace_if(line.begin(), line.end(), [](char c) { return c == '\n' || c == '\t'; }, ' ');
+  std::ranges::replace_if(line, [](char c) { return c == '\n' || c == '\t'; }, ' ');
   return std::string(base::first_characters(base::printable(line), kMaxTitle));
 }
 

@@ -23,7 +23,7 @@ bool is_among_moves(const lab::Journal& journal, const lab::JournalItem& item) {
 }
 
 bool has_moves(const lab::Scenario& scenario) {
-  return std::any_of(scenario.actions.begin(), scenario.actions.end(), [](const lab::Action& action) {
+  return std::ranges::any_of(scenario.actions, [](const lab::Action& action) {
     return !action.step && sim::is_move(action.command);
   });
 }
@@ -34,17 +34,15 @@ bool has_moves(const lab::Timeline& timeline, std::int64_t from_us, std::int64_t
   const auto is_between = [&](const lab::JournalItem& item) {
     return item.time_us >= from_us && item.time_us <= to_us && is_among_moves(timeline.journal(), item);
   };
-  return has_moves(timeline.scenario()) ||
-         std::any_of(timeline.journal().begin(), timeline.journal().end(), is_between);
+  return has_moves(timeline.scenario()) || std::ranges::any_of(timeline.journal(), is_between);
 }
 
 std::optional<ReplayedMove> next_replayed_move(const lab::Timeline& timeline, std::int64_t until_us) {
   constexpr int kMaxSteps = 20'000;
   const lab::Journal& journal = timeline.journal();
   const bool has_scripted_moves = has_moves(timeline.scenario());
-  auto item = std::partition_point(journal.begin(), journal.end(), [&](const lab::JournalItem& one) {
-    return one.step < timeline.world().steps();
-  });
+  auto item = std::ranges::partition_point(
+      journal, [&](const lab::JournalItem& one) { return one.step < timeline.world().steps(); });
   while (item != journal.end() && item->time_us <= until_us && !is_among_moves(journal, *item)) ++item;
   if (!has_scripted_moves && (item == journal.end() || item->time_us > until_us)) return std::nullopt;
 
@@ -58,10 +56,9 @@ std::optional<ReplayedMove> next_replayed_move(const lab::Timeline& timeline, st
     if (due != nullptr ? !is_among_moves(journal, *due)
                        : !has_scripted_moves || world.events().front().action == 0)
       continue;
-    const auto message =
-        std::find_if(world.events().begin(), world.events().end(), [](const sim::Event& event) {
-          return event.kind == sim::Event::Kind::Delivered || event.kind == sim::Event::Kind::Lost;
-        });
+    const auto message = std::ranges::find_if(world.events(), [](const sim::Event& event) {
+      return event.kind == sim::Event::Kind::Delivered || event.kind == sim::Event::Kind::Lost;
+    });
     return ReplayedMove{
         world.moments(), world.now_us(), weight,
         message != world.events().end() ? message->apparent_type() : raft::MessageType::MsgHup};
@@ -71,7 +68,7 @@ std::optional<ReplayedMove> next_replayed_move(const lab::Timeline& timeline, st
 
 bool is_at_move(const lab::Timeline& timeline) {
   const auto marks = timeline.action_marks();
-  return std::any_of(marks->begin(), marks->end(), [&](const lab::ActionMark& mark) {
+  return std::ranges::any_of(*marks, [&](const lab::ActionMark& mark) {
     return mark.time_us == timeline.now_us() && sim::is_move(mark.action.command);
   });
 }

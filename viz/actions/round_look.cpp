@@ -44,7 +44,7 @@ bool is_uninvented(const lab::HiddenParts& hidden, const raft::Message& message)
 }
 
 bool is_on_running_server(const Frame& frame, const EntryView& entry) {
-  return std::any_of(frame.members.begin(), frame.members.end(), [&](const MemberView& member) {
+  return std::ranges::any_of(frame.members, [&](const MemberView& member) {
     const EntryView* own = entry_at(member, entry.index);
     return member.process == Process::Running && own != nullptr && same_entry(*own, entry);
   });
@@ -54,16 +54,15 @@ bool is_on_running_server(const Frame& frame, const EntryView& entry) {
 
 void join_one_way_islands(Frame& frame) {
   const auto island_of = [&](raft::NodeId id) {
-    return std::find_if(frame.islands.begin(), frame.islands.end(), [&](const auto& island) {
-      return std::find(island.begin(), island.end(), id) != island.end();
-    });
+    return std::ranges::find_if(frame.islands,
+                                [&](const auto& island) { return std::ranges::contains(island, id); });
   };
   for (const LinkView& link : frame.links) {
     const auto first = std::min(island_of(link.from), island_of(link.to));
     const auto second = std::max(island_of(link.from), island_of(link.to));
     if (link.cut || first == second || second == frame.islands.end()) continue;
-    first->insert(first->end(), second->begin(), second->end());
-    std::sort(first->begin(), first->end());
+    first->append_range(*second);
+    std::ranges::sort(*first);
     frame.islands.erase(second);
   }
 }
@@ -80,8 +79,8 @@ void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
       member.harm.lost.clear();
     // A write is not lost while a running server has it. The struck entry says what became of this copy.
     if (!member.past.ghosts.empty() && std::string_view(member.harm.how) == "lost" &&
-        std::all_of(member.harm.lost.begin(), member.harm.lost.end(),
-                    [&](const EntryView& entry) { return is_on_running_server(frame, entry); }))
+        std::ranges::all_of(member.harm.lost,
+                            [&](const EntryView& entry) { return is_on_running_server(frame, entry); }))
       member.harm.lost.clear();
     if (hidden.votes) member.status.hard_state.vote = raft::kNone;
     member.known.timer = member.known.timer && !hidden.timers;

@@ -45,8 +45,7 @@ void translate_groups(sim::Command& command, bool to_stand_ins) {
   for (auto& group : command.groups) {
     for (const SideWord& side : kSideWords) {
       const raft::NodeId number(side.number);
-      std::replace(group.begin(), group.end(), to_stand_ins ? number : side.node,
-                   to_stand_ins ? side.node : number);
+      std::ranges::replace(group, to_stand_ins ? number : side.node, to_stand_ins ? side.node : number);
     }
   }
 }
@@ -93,8 +92,7 @@ std::vector<ServerChoice> server_choices(const ScriptForm& edit, const sim::Acti
   }
   for (std::size_t id = 1; id <= form.members; ++id)
     choices.push_back({form.names.of(raft::NodeId(id)), raft::NodeId(id)});
-  if (std::none_of(choices.begin(), choices.end(),
-                   [&](const ServerChoice& one) { return one.node == now; }))
+  if (!std::ranges::contains(choices, now, &ServerChoice::node))
     choices.push_back({form.names.of(now), now});
   return choices;
 }
@@ -215,7 +213,7 @@ ScriptForm action_form(const lab::Scenario& script, std::size_t index, const lab
   }
   // A form has a row for each server, and none for a stand-in.
   const auto is_stand_in = [](const sim::Change& change) { return change.node.value() > sim::kMaxMembers; };
-  if (std::any_of(command.changes.begin(), command.changes.end(), is_stand_in)) return edit;
+  if (std::ranges::any_of(command.changes, is_stand_in)) return edit;
   Form details = details_of(command, members, names);
   for (FormField& field : details.fields) {
     if (const sim::ActionField* has = field_called(command, field.name)) {

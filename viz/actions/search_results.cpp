@@ -137,8 +137,8 @@ GalleryMatches gallery_matches(const std::vector<ScenarioInfo>& all, const std::
     const search::Item& item = *result.item;
     if (item.kind == search::Kind::Answer && matches.answers.size() < kShownAnswers) {
       if (matches.answers.empty())
-        matches.is_answer_best = std::all_of(tiles.begin(), tiles.end(),
-                                             [&](const auto& tile) { return tile.first < result.score; });
+        matches.is_answer_best =
+            std::ranges::all_of(tiles, [&](const auto& tile) { return tile.first < result.score; });
       matches.answers.push_back(result_of_answer(item.name, item.title));
     }
     for (const ScenarioInfo& info : all) {
@@ -151,7 +151,7 @@ GalleryMatches gallery_matches(const std::vector<ScenarioInfo>& all, const std::
   }
   for (const ScenarioInfo* tile : best_first(std::move(tiles))) {
     const ScenarioInfo* first = tile->twin ? tile - 1 : tile;
-    if (std::find(matches.tiles.begin(), matches.tiles.end(), first) != matches.tiles.end()) continue;
+    if (std::ranges::contains(matches.tiles, first)) continue;
     matches.tiles.push_back(first);
     if (first != &all.back() && first[1].twin) matches.tiles.push_back(first + 1);
   }

@@ -24,8 +24,7 @@ struct SettingsAccess {
   std::vector<std::string> names{};  // with All: if there are any, the bar has only these
 
   bool allows(std::string_view name) const {
-    return kind == Kind::All ||
-           (kind == Kind::Named && std::find(names.begin(), names.end(), name) != names.end());
+    return kind == Kind::All || (kind == Kind::Named && std::ranges::contains(names, name));
   }
 };
 

@@ -101,7 +101,7 @@ void add_decision(const CalloutContext& context, const MemberView& member, Passi
   if (mark.tally.voters.any() || (answers_request && !context.is_selected))
     std::erase_if(rows, [](const Callout& row) { return row.tally.voters.any() && !is_read_step(row); });
   if (mark.tally.voters.any() &&
-      (mark.counted != Counted::Read || std::none_of(rows.begin(), rows.end(), is_read_step)))
+      (mark.counted != Counted::Read || std::ranges::none_of(rows, is_read_step)))
     rows.insert(rows.begin(), count_callout(mark.counted, mark.tally, Words(mark.tally_title)));
   if (mark.gist.rule == raft::Rule::Commit)
     std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::OldTerm; });
@@ -143,8 +143,7 @@ bool is_left_over(const CalloutContext& context, const MemberView& member, const
     const auto is_own = [&](const EntryView& entry) {
       return entry.index > index && entry.term == member.status.hard_state.term;
     };
-    if (const auto own = std::find_if(member.entries.begin(), member.entries.end(), is_own);
-        own != member.entries.end())
+    if (const auto own = std::ranges::find_if(member.entries, is_own); own != member.entries.end())
       index = own->index;
     return cell.first <= index && index <= cell.last;
   };
@@ -154,7 +153,7 @@ bool is_left_over(const CalloutContext& context, const MemberView& member, const
              !asks_for(context.guide, context.decision, lab::StageDetail::Votes);
     case Kind::Copies:
       return (is_decided || (is_answer && !mark.cells.empty())) &&
-             std::none_of(mark.cells.begin(), mark.cells.end(), is_counted);
+             std::ranges::none_of(mark.cells, is_counted);
     case Kind::ReadNote:
     case Kind::Read:
     case Kind::ReadApply:
@@ -191,14 +190,13 @@ Passing<Callout> most_important(Passing<Callout> rows, bool is_selected) {
       return std::pair(other.tone != Tone::Harm, other.kind) > std::pair(row.tone != Tone::Harm, row.kind);
     };
     const auto has_tally = [](const Callout& other) { return other.tally.voters.any(); };
-    if (has_tally(row) && !is_selected && std::any_of(sorted.begin(), sorted.end(), has_tally)) {
+    if (has_tally(row) && !is_selected && std::ranges::any_of(sorted, has_tally)) {
       if (!is_read_step(row)) continue;
       row.tally = {};
     }
-    sorted.insert(std::find_if(sorted.begin(), sorted.end(), is_later), std::move(row));
+    sorted.insert(std::ranges::find_if(sorted, is_later), std::move(row));
   }
-  const std::size_t limit =
-      kMaxCallouts + (std::any_of(sorted.begin(), sorted.end(), is_read_step) ? 2 : 0);
+  const std::size_t limit = kMaxCallouts + (std::ranges::any_of(sorted, is_read_step) ? 2 : 0);
   // A lease's ring is never without its words.
   const auto is_spare = [](const Callout& row) { return row.kind != Kind::Lease; };
   if (!is_selected && sorted.size() > limit)
@@ -230,8 +228,7 @@ Passing<Callout> shown_callouts(const CalloutContext& context, const MemberView&
        guide.votes || (is_in_step && asks_for(context.guide, context.decision, lab::StageDetail::Votes)),
        is_selected, is_selected && decision != nullptr});
   // A read's steps stay in sight until the last one is done.
-  const bool is_reading = std::any_of(rows.begin(), rows.end(),
-                                      [](const Callout& row) { return row.step == Callout::Step::Open; });
+  const bool is_reading = std::ranges::contains(rows, Callout::Step::Open, &Callout::step);
   const auto stays = [&](const Callout& row) { return is_reading && is_read_step(row); };
   if (!is_selected && is_harm_said_elsewhere(context, member))
     std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Harm; });
@@ -240,7 +237,7 @@ Passing<Callout> shown_callouts(const CalloutContext& context, const MemberView&
                   [&](const Callout& row) { return !stays(row) && is_left_over(context, member, row); });
   // A round counts copies only at the step that decides on them.
   if (guide.round) std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Copies; });
-  rows.insert(rows.end(), context.log_notes.begin(), context.log_notes.end());
+  rows.append_range(context.log_notes);
   add_loss(context, member, rows);
   if (context.frame.player == raft::kNone) add_variables(context, member, rows);
   if (decision != nullptr && decision->server == member.id) add_decision(context, member, rows);

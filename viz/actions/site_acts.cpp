@@ -35,9 +35,9 @@ std::vector<sim::Command> commands_for_site(const Frame& frame, Act act, raft::N
   if (act == Act::Isolate || command.groups.empty()) largest = command.groups.size();
   command.groups.resize(std::max(largest + 1, command.groups.size()));
   std::vector<raft::NodeId>& joined = command.groups[largest];
-  joined.insert(joined.end(), here.begin(), here.end());
-  std::sort(joined.begin(), joined.end());
-  if (std::find(frame.islands.begin(), frame.islands.end(), joined) != frame.islands.end()) return commands;
+  joined.append_range(here);
+  std::ranges::sort(joined);
+  if (std::ranges::contains(frame.islands, joined)) return commands;
   if (command.groups.size() == 1) command = about(sim::Command::Kind::HealAll, raft::kNone);
   commands.push_back(std::move(command));
   return commands;

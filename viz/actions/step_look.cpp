@@ -56,8 +56,7 @@ void mark_answer_step(const lab::AnswerStep& step, Frame& frame) {
     mark.tally = {};
   // The step's own marks replace those of the decision, unless these compare two logs.
   const auto is_of_entries = [](const lab::StepPoint& point) { return !point.first.is_zero(); };
-  if (mark.comparison.empty() &&
-      (step.shows_timer || std::any_of(step.points.begin(), step.points.end(), is_of_entries)))
+  if (mark.comparison.empty() && (step.shows_timer || std::ranges::any_of(step.points, is_of_entries)))
     mark.cells.clear();
   mark.pointed.details = step.details;
   mark.pointed.timer = step.shows_timer;

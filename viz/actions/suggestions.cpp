@@ -70,8 +70,7 @@ Suggestions suggestions_for(const Frame& frame) {
   constexpr const char* kCrash = "Crash the leader";
   constexpr const char* kSplit = "Split the network";
   const raft::NodeId crashed = first_crashed_server(frame);
-  const bool is_split =
-      std::any_of(frame.links.begin(), frame.links.end(), [](const LinkView& link) { return link.cut; });
+  const bool is_split = std::ranges::any_of(frame.links, &LinkView::cut);
   Suggestions all{
       {{{kCrash, kCrash, current_leader(frame) == nullptr ? "There is no leader at the moment." : nullptr,
          [](const Frame&) { return about(CommandKind::Crash, sim::kTheLeader); }},

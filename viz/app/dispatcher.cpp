@@ -92,7 +92,7 @@ void Dispatcher::run(double real_s) {
   const auto is_setting = [](const Steering& steering) {
     return std::holds_alternative<cmd::ChangeSettings>(steering);
   };
-  if (!batch.acts.empty() || !std::all_of(batch.steerings.begin(), batch.steerings.end(), is_setting))
+  if (!batch.acts.empty() || !std::ranges::all_of(batch.steerings, is_setting))
     bench.source().cancel_seek();
   bool pressed_card = false;
   const bool was_playing = bench.playback().playing();

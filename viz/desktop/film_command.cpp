@@ -66,7 +66,7 @@ base::Status check_selection(const std::string& view) {
     const std::string name = part.substr(0, part.find('='));
     const auto known = {"server", "link", "message", "request", "entry", "tab",     "side", "stage",
                         "disks",  "v",    "t",       "paused",  "with",  "compare", ""};
-    if (std::find(known.begin(), known.end(), name) != known.end()) continue;
+    if (std::ranges::contains(known, name)) continue;
     return base::Error{
         "--select: expected server=S3, link=S1-S2, message=12, request=3 or entry=5, got \"" +
         base::printable(base::beginning(part, 40)) + "\""};

@@ -23,8 +23,8 @@ bool agree_before(const check::Recording& a, const check::Recording& b, std::int
   };
   const std::vector<const check::Line*> ours = judged(a);
   const std::vector<const check::Line*> theirs = judged(b);
-  return std::equal(ours.begin(), ours.end(), theirs.begin(), theirs.end(),
-                    [](const check::Line* one, const check::Line* other) { return *one == *other; });
+  return std::ranges::equal(
+      ours, theirs, [](const check::Line* one, const check::Line* other) { return *one == *other; });
 }
 
 class LiveProgram : public RunSource {
@@ -93,7 +93,7 @@ class LiveProgram : public RunSource {
   base::Result<std::unique_ptr<check::Run>> replay(const std::vector<lab::Action>& acts,
                                                    std::int64_t time_us) const {
     lab::Scenario scenario = scenario_;
-    scenario.actions.insert(scenario.actions.begin(), acts.begin(), acts.end());
+    scenario.actions.insert_range(scenario.actions.begin(), acts);
     auto run = std::make_unique<check::Run>(setup_, scenario);
     run->run_before(time_us);
     if (!run->error().empty()) return base::Error{run->error()};

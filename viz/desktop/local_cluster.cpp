@@ -79,7 +79,7 @@ base::Result<LocalCluster> LocalCluster::open(const std::string& directory) {
   plan->directory = canonical;
   LocalCluster opened(std::move(*plan));
   const std::vector<Server> servers = opened.look();
-  const bool runs = std::any_of(servers.begin(), servers.end(), [](const Server& server) {
+  const bool runs = std::ranges::any_of(servers, [](const Server& server) {
     return server.process == Server::Process::Running || server.process == Server::Process::Paused;
   });
   if (runs) return opened;

@@ -90,7 +90,7 @@ Preferences parse_preferences(std::string_view text) {
     if (key == "folder") preferences.folder = unescaped_path(value);
     if (key != "recent" || preferences.recent.size() == Preferences::kMaxRecent) continue;
     const std::string path = unescaped_path(value);
-    if (!path.empty() && std::count(preferences.recent.begin(), preferences.recent.end(), path) == 0)
+    if (!path.empty() && !std::ranges::contains(preferences.recent, path))
       preferences.recent.push_back(path);
   }
   return preferences;

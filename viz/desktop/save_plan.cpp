@@ -36,17 +36,16 @@ std::string loss_between(const lab::Scenario& old, const lab::Scenario& now) {
   if (now.expectations.size() < old.expectations.size())
     add(now.expectations.empty() ? "its expectations" : "the expectations that this run fails");
   const auto stays = [&](const lab::NamedMoment& moment) {
-    return std::any_of(now.moments.begin(), now.moments.end(), [&](const lab::NamedMoment& other) {
+    return std::ranges::any_of(now.moments, [&](const lab::NamedMoment& other) {
       return other.name == moment.name || other.say == moment.say;
     });
   };
-  if (!std::all_of(old.moments.begin(), old.moments.end(), stays)) add("named moments");
+  if (!std::ranges::all_of(old.moments, stays)) add("named moments");
   // The warning before an outdated text may leave no room for its end.
   const auto is_cut = [](const lab::NamedMoment& moment) {
     return base::character_count(moment.say) == lab::kMaxMomentText && moment.say.ends_with("…");
   };
-  if (std::count_if(now.moments.begin(), now.moments.end(), is_cut) >
-      std::count_if(old.moments.begin(), old.moments.end(), is_cut))
+  if (std::ranges::count_if(now.moments, is_cut) > std::ranges::count_if(old.moments, is_cut))
     add("the end of a moment's text");
   if (old.warnings.size() > now.warnings.size()) add("a setting (" + old.warnings.front() + ")");
   return lost.empty() ? "" : "The file would lose " + lost + ".";

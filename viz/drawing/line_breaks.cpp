@@ -16,7 +16,7 @@ bool joins_number(std::string_view before, std::string_view after) {
   if (before.empty() || after.empty()) return false;
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   const auto has = [](const auto& words, std::string_view word) {
-    return std::find(std::begin(words), std::end(words), word) != std::end(words);
+    return std::ranges::contains(words, word);
   };
   for (const std::string_view sign : {"=", "<", ">"}) {
     if (after.size() > 2 && after.starts_with(sign) && after[1] == ' ' && is_digit(after[2])) return true;

@@ -33,11 +33,10 @@ bool begins_with_article(std::string_view text) {
       "must", "will", "would",   "had",   "did",    "voted",   "already", "now", "still"};
   if (!text.starts_with("a ") && !text.starts_with("A ")) return false;
   text.remove_prefix(2);
-  const auto length = std::find_if_not(text.begin(), text.end(), is_word_byte) - text.begin();
+  const auto length = std::ranges::find_if_not(text, is_word_byte) - text.begin();
   const std::string_view next = text.substr(0, static_cast<std::size_t>(length));
   const bool is_verb = next.ends_with('s') && !next.ends_with("ss") && !next.ends_with("us");
-  return !next.empty() && !is_verb &&
-         std::find(std::begin(kAfterNames), std::end(kAfterNames), next) == std::end(kAfterNames);
+  return !next.empty() && !is_verb && !std::ranges::contains(kAfterNames, next);
 }
 
 // These return the end of what they have found at `at`, or `at` itself.
@@ -48,7 +47,7 @@ std::size_t add_server_mention(std::string_view text, std::size_t at, const sim:
   Numeral name{0, names.length_at_start(rest)};
   if (name.size > 0) {
     const auto given = names.given();
-    const auto place = std::find(given.begin(), given.end(), rest.substr(0, name.size));
+    const auto place = std::ranges::find(given, rest.substr(0, name.size));
     name.value = static_cast<std::uint64_t>(place - given.begin()) + 1;
   } else if (rest[0] == 'S') {
     name = numeral_at_start(rest.substr(1));

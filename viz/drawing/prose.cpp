@@ -114,7 +114,7 @@ std::size_t Prose::add_table(std::span<const lab::Paragraph> text, const Ui& ui,
   }
   // Narrow columns keep their width. The others share the rest, and wrap.
   std::vector<float> sorted = widths;
-  std::sort(sorted.begin(), sorted.end());
+  std::ranges::sort(sorted);
   float room = width_ - left;
   float widest = 0;
   for (std::size_t i = 0; i < sorted.size(); ++i) {
@@ -170,9 +170,7 @@ void Prose::add(const lab::Paragraph& paragraph, const Ui& ui, float left, float
       const lab::Term* means = within && phrase.url.empty() ? term->term : nullptr;
       Piece* last = pieces_.empty() || new_line ? nullptr : &pieces_.back();
       if (last == nullptr || last->face != phrase.face || last->term != means || last->url != phrase.url) {
-        const bool first =
-            means != nullptr &&
-            std::none_of(pieces_.begin(), pieces_.end(), [&](const Piece& p) { return p.term == means; });
+        const bool first = means != nullptr && !std::ranges::contains(pieces_, means, &Piece::term);
         pieces_.push_back({{x, height_}, 0, {}, phrase.face, means, first, whole_.size() + at, phrase.url});
         last = &pieces_.back();
       }
@@ -241,7 +239,7 @@ std::string_view Prose::draw(Ui& ui, Vec2 at, std::span<const lab::Term* const> 
       if (link.clicked && !is_inner && ui.open_url) ui.open_url(piece.url);
     }
     if (piece.term == nullptr) continue;
-    if ((piece.first && std::find(known.begin(), known.end(), piece.term) == known.end()) || pointed(area))
+    if ((piece.first && !std::ranges::contains(known, piece.term)) || pointed(area))
       underline(ui, {area.x, middle.y + size_ * 0.62F}, area.w, theme.accent);
     if (pointed(area)) explain(ui, area, *piece.term);
   }

@@ -14,8 +14,7 @@ inline std::string_view first_sentence(std::string_view text) {
       "pp",  "cf",  "e.g",  "i.e", "vs",  "al", "Dr", "Prof", "approx"};
   for (std::size_t end = text.find(". "); end != std::string_view::npos; end = text.find(". ", end + 1)) {
     const std::size_t begin = text.find_last_of(" (", end) + 1;
-    if (std::find(kAbbreviations.begin(), kAbbreviations.end(), text.substr(begin, end - begin)) ==
-        kAbbreviations.end())
+    if (!std::ranges::contains(kAbbreviations, text.substr(begin, end - begin)))
       return text.substr(0, end + 1);
   }
   return text;

@@ -27,8 +27,7 @@ ShownRows shown_rows(const Study& study) {
 }
 
 bool has_notes(const measure::Plan& plan) {
-  return std::any_of(plan.rows.begin(), plan.rows.end(),
-                     [](const measure::Row& row) { return !row.note.empty(); });
+  return std::ranges::any_of(plan.rows, [](const measure::Row& row) { return !row.note.empty(); });
 }
 
 float least_row_height(const StudyRoom& room) {

@@ -82,7 +82,7 @@ std::string sweep_of(const std::vector<measure::Variant>& variants) {
     if (variant.changes.size() != 1 || !variant.changes.front().starts_with(name)) return "";
     values += (values.empty() ? "" : "|") + variant.changes.front().substr(name.size());
   }
-  if (!values.contains(',')) std::replace(values.begin(), values.end(), '|', ',');
+  if (!values.contains(',')) std::ranges::replace(values, '|', ',');
   return name + values;
 }
 

@@ -32,8 +32,7 @@ std::string add_rows_of_b(const lab::Scenario& b, measure::Experiment& experimen
         const auto is_same = [&](const std::string& one) {
           return one.starts_with(change.substr(0, change.find('=') + 1));
         };
-        if (std::none_of(variant.changes.begin(), variant.changes.end(), is_same) &&
-            (is_b || changes.size() == 1))
+        if (std::ranges::none_of(variant.changes, is_same) && (is_b || changes.size() == 1))
           variant.changes.push_back(change);
       }
       variant.label = is_plain ? letter : variant.label.empty() ? "" : letter + ", " + variant.label;

@@ -67,7 +67,7 @@ void drop_changes(measure::Experiment& experiment, const Predicate& is_dropped) 
   std::vector<measure::Variant> all = std::exchange(experiment.variants, {});
   for (measure::Variant& variant : all) {
     const auto is_same = [&](const measure::Variant& kept) { return kept.changes == variant.changes; };
-    if (std::none_of(experiment.variants.begin(), experiment.variants.end(), is_same))
+    if (std::ranges::none_of(experiment.variants, is_same))
       experiment.variants.push_back(std::move(variant));
   }
   if (experiment.variants.size() == 1 && experiment.variants.front().changes.empty())

@@ -22,14 +22,11 @@ void Study::show(std::shared_ptr<const measure::Plan> plan) {
   const auto has_same_label = [](const measure::Row& a, const measure::Row& b) {
     return a.label == b.label;
   };
-  if (!std::equal(plan->rows.begin(), plan->rows.end(), plan_->rows.begin(), plan_->rows.end(),
-                  has_same_label))
-    row_ = plan->main_row;
+  if (!std::ranges::equal(plan->rows, plan_->rows, has_same_label)) row_ = plan->main_row;
   // A changed rule may slow down replication as well as elections, and the time until a commit has both.
   const auto changes_rules = [](const measure::Plan& one) {
-    return std::any_of(one.rows.begin(), one.rows.end(), [](const measure::Row& row) {
-      return row.scenario.cluster.changed_rules != nullptr;
-    });
+    return std::ranges::any_of(
+        one.rows, [](const measure::Row& row) { return row.scenario.cluster.changed_rules != nullptr; });
   };
   if (plan->experiment.question == measure::Question::Failover && changes_rules(*plan) &&
       (plan == plan_ || !changes_rules(*plan_)))

@@ -61,7 +61,7 @@ base::Status seek_named_moment(lab::Timeline& timeline, const std::string& numbe
 }
 
 base::Result<SettingsAccess> named_settings(std::string names) {
-  std::replace(names.begin(), names.end(), ',', ' ');
+  std::ranges::replace(names, ',', ' ');
   SettingsAccess access{SettingsAccess::Kind::Named, base::words_in(names)};
   if (access.names.empty()) return SettingsAccess();
   if (access.names.size() > lab::kMaxNamedSettings)
@@ -146,8 +146,8 @@ void Figure::set_playing(bool playing) {
 }
 
 void Figure::set_speed(double factor) {
-  const auto faster = std::find_if(kSpeeds.begin(), kSpeeds.end(),
-                                   [&](const Speed& speed) { return speed.factor > factor * 1.0001; });
+  const auto faster =
+      std::ranges::find_if(kSpeeds, [&](const Speed& speed) { return speed.factor > factor * 1.0001; });
   playback_.set_speed(static_cast<int>(faster - kSpeeds.begin()) - 1);
 }
 

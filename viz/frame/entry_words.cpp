@@ -34,7 +34,7 @@ void describe_change(const raft::Entry& entry, const sim::Names& names, EntryVie
 
 bool is_initial(const raft::Entry& entry, const sim::WorldConfig& cluster) {
   const std::uint64_t at = entry.index.value() - cluster.first_index().value();
-  return std::any_of(cluster.logs.begin(), cluster.logs.end(), [&](const std::vector<raft::Term>& log) {
+  return std::ranges::any_of(cluster.logs, [&](const std::vector<raft::Term>& log) {
     return at < log.size() && log[static_cast<std::size_t>(at)] == entry.term;
   });
 }

@@ -13,7 +13,7 @@ const MemberView* find_member(const Frame& frame, raft::NodeId id) {
 }
 
 const LinkView* find_link(const Frame& frame, raft::NodeId from, raft::NodeId to) {
-  const auto at = std::partition_point(frame.links.begin(), frame.links.end(), [&](const LinkView& link) {
+  const auto at = std::ranges::partition_point(frame.links, [&](const LinkView& link) {
     return link.from < from || (link.from == from && link.to < to);
   });
   return at != frame.links.end() && at->from == from && at->to == to ? &*at : nullptr;
@@ -70,8 +70,7 @@ const MemberView* current_leader(const Frame& frame) {
 }
 
 std::size_t count_waiting(const Frame& frame) {
-  return static_cast<std::size_t>(std::count_if(frame.requests.begin(), frame.requests.end(),
-                                                [](const RequestView& request) { return request.open; }));
+  return static_cast<std::size_t>(std::ranges::count_if(frame.requests, &RequestView::open));
 }
 
 Words words_of_clients(const Frame& frame) {

@@ -138,9 +138,7 @@ const LitRule* LitRules::find(raft::Rule rule) const {
 void add_lit_rules(const lab::Timeline& timeline, RulesLooking looking,
                    std::shared_ptr<const LitRules> before, Frame& frame) {
   // Once the selected message has arrived, its receiver's real decision is shown.
-  if (std::none_of(frame.messages.begin(), frame.messages.end(),
-                   [&](const MessageView& one) { return one.id == looking.message; }))
-    looking.message = 0;
+  if (!std::ranges::contains(frame.messages, looking.message, &MessageView::id)) looking.message = 0;
   frame.rules = light_rules(timeline, looking, std::move(before));
   if (timeline.world().config().changed_rules == nullptr) return;
   LitRules with_rulings = *frame.rules;

@@ -59,11 +59,10 @@ const sim::Request* request_of(const sim::World& world, const EntryView& entry) 
 // The event at which the leader of `term` first rejected the request or let it time out; UINT64_MAX if it has not.
 std::uint64_t end_of_attempt(const lab::Timeline& timeline, const sim::Request& request, raft::Term term) {
   const std::vector<lab::LeaderTerm>& leaders = timeline.history().leaders;
-  const auto leader = std::find_if(leaders.begin(), leaders.end(),
-                                   [&](const lab::LeaderTerm& one) { return one.term == term; });
+  const auto leader = std::ranges::find(leaders, term, &lab::LeaderTerm::term);
   if (leader == leaders.end()) return UINT64_MAX;
   const lab::Records<lab::StoryLine> story = timeline.story(SIZE_MAX);
-  auto line = std::partition_point(story.begin(), story.end(), [&](const lab::StoryLine& one) {
+  auto line = std::ranges::partition_point(story, [&](const lab::StoryLine& one) {
     return one.time_us < std::max(request.sent_us, leader->from_us);
   });
   for (; line != story.end() && (request.done_us == 0 || line->time_us <= request.done_us); ++line) {
@@ -86,11 +85,11 @@ bool is_retry(const lab::Timeline& timeline, const Frame& frame, const EntryView
            std::pair(end_of_attempt(timeline, *request, entry.term), entry.term);
   };
   const auto is_in_log = [&](const MemberView& member) {
-    return std::any_of(member.entries.begin(), member.entries.end(), [&](const EntryView& other) {
+    return std::ranges::any_of(member.entries, [&](const EntryView& other) {
       return is_earlier_attempt(other.client, {other.term, other.index});
     });
   };
-  if (std::any_of(frame.members.begin(), frame.members.end(), is_in_log)) return true;
+  if (std::ranges::any_of(frame.members, is_in_log)) return true;
   const auto was_lost = [&](const raft::Entry& lost) {
     if (lost.type != raft::EntryType::Normal || lost.data.size() == 0) return false;
     const auto command = kv::decode(lost.data);
@@ -98,8 +97,7 @@ bool is_retry(const lab::Timeline& timeline, const Frame& frame, const EntryView
   };
   const lab::Records<lab::LogChange>& changes = timeline.history().log_changes;
   for (auto at = changes.rbegin(); at != changes.rend() && at->time_us >= request->sent_us; ++at) {
-    if (at->event <= frame.event && std::any_of(at->entries.begin(), at->entries.end(), was_lost))
-      return true;
+    if (at->event <= frame.event && std::ranges::any_of(at->entries, was_lost)) return true;
   }
   return false;
 }
@@ -119,8 +117,8 @@ void add_log_past(const lab::History& history, Frame& frame) {
   constexpr std::ptrdiff_t kLookedBack = 400;
   constexpr std::size_t kMaxProbes = 12;
   const lab::Records<lab::LogChange>& all = history.log_changes;
-  auto at = std::partition_point(all.begin(), all.end(),
-                                 [&](const lab::LogChange& change) { return change.event <= frame.event; });
+  auto at = std::ranges::partition_point(
+      all, [&](const lab::LogChange& change) { return change.event <= frame.event; });
   for (const auto oldest = at - std::min(kLookedBack, at - all.begin()); at != oldest;) {
     const lab::LogChange& change = *--at;
     MemberView& member = frame.members[static_cast<std::size_t>(change.node.value() - 1)];

@@ -15,8 +15,7 @@ constexpr std::size_t kRejectionsKept = 64;
 constexpr std::int64_t kUsualTimeoutUs = 150'000;
 
 MemberView* member_to_fill(Frame& frame, raft::NodeId id) {
-  const auto found = std::find_if(frame.members.begin(), frame.members.end(),
-                                  [&](const MemberView& member) { return member.id == id; });
+  const auto found = std::ranges::find(frame.members, id, &MemberView::id);
   return found == frame.members.end() || found->process == Process::Crashed ? nullptr : &*found;
 }
 
@@ -54,8 +53,8 @@ bool uses_leases(const lab::Timeline& timeline, const Frame& frame, raft::NodeId
   const sim::WorldConfig& own = world.config().of(leader);
   const std::vector<lab::Action>& actions = timeline.scenario().actions;
   return lab::may_hold_lease(world.config(), leader) &&
-         (own.lease_reads || std::any_of(frame.requests.begin(), frame.requests.end(), was_by_lease) ||
-          std::any_of(actions.begin(), actions.end(), will_be_by_lease));
+         (own.lease_reads || std::ranges::any_of(frame.requests, was_by_lease) ||
+          std::ranges::any_of(actions, will_be_by_lease));
 }
 
 bool still_replies(const Frame& frame, raft::NodeId leader, raft::NodeId voter) {
@@ -87,8 +86,8 @@ std::optional<StepDownCountdown> countdown_of(const sim::World& world, const Fra
                (is_next || view.deliver_us > check_us - period_us);
       };
       const std::vector<raft::ProgressView>& peers = leader.status.progress;
-      return id == leader.id || (is_next && std::any_of(peers.begin(), peers.end(), has_replied)) ||
-             std::any_of(frame.messages.begin(), frame.messages.end(), is_in_time);
+      return id == leader.id || (is_next && std::ranges::any_of(peers, has_replied)) ||
+             std::ranges::any_of(frame.messages, is_in_time);
     };
     if (!share_of(voters, [&](raft::NodeId id) { return is_certain(id) || replies(id); }).decides())
       return countdown;
@@ -178,7 +177,7 @@ bool is_recent(const Frame& frame, std::int64_t time_us) {
 void add_mechanisms(const lab::Timeline& timeline, Frame& frame) {
   const sim::World& world = timeline.world();
   const auto rejections = timeline.vote_rejections(kRejectionsKept);
-  frame.rejections.assign(rejections.begin(), rejections.end());
+  frame.rejections.assign_range(rejections);
   for (MessageView& view : frame.messages) {
     const raft::Message& m = view.message;
     if (m.reject &&

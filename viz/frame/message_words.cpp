@@ -18,8 +18,8 @@ Words label_of_append(const Frame& frame, const raft::Message& m) {
     };
     if (leader == nullptr || leader->status.progress.empty()) return "append";
     const std::vector<raft::ProgressView>& peers = leader->status.progress;
-    return std::any_of(peers.begin(), peers.end(), probes) ? "have entry " + digits(m.index.value()) + "?"
-                                                           : "commit " + digits(m.commit.value());
+    return std::ranges::any_of(peers, probes) ? "have entry " + digits(m.index.value()) + "?"
+                                              : "commit " + digits(m.commit.value());
   }
   const raft::Entry& last = m.entries.back();
   if (m.entries.size() > 1)

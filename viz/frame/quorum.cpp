@@ -36,10 +36,9 @@ bool reaches(const Frame& frame, raft::NodeId from, raft::NodeId to) {
 }
 
 const char* verb_of_reach(const Frame& frame, const MemberView& member) {
-  const bool loses_replies =
-      std::any_of(frame.members.begin(), frame.members.end(), [&](const MemberView& other) {
-        return gets_through(frame, member.id, other.id) && !reaches(frame, member.id, other.id);
-      });
+  const bool loses_replies = std::ranges::any_of(frame.members, [&](const MemberView& other) {
+    return gets_through(frame, member.id, other.id) && !reaches(frame, member.id, other.id);
+  });
   return loses_replies ? "gets replies from" : "reaches";
 }
 
@@ -62,7 +61,7 @@ Share reached_by(const Frame& frame, const MemberView& member) {
 Share counted_by(const Frame& frame, const MemberView& leader) {
   const auto heard = [&](raft::NodeId id) {
     const auto& all = leader.status.progress;
-    return std::any_of(all.begin(), all.end(), [&](const raft::ProgressView& progress) {
+    return std::ranges::any_of(all, [&](const raft::ProgressView& progress) {
       return progress.id == id && progress.recent_active;
     });
   };

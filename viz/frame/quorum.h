@@ -22,7 +22,7 @@ struct Share {
 // The voters for which `has` is true.
 template <class Has>
 Share share_among(const std::vector<raft::NodeId>& voters, const Has& has) {
-  return {static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), has)), voters.size()};
+  return {static_cast<std::size_t>(std::ranges::count_if(voters, has)), voters.size()};
 }
 // The half that lacks more. `old` may have no voters.
 Share weaker_of(const Share& now, const Share& old);

@@ -51,8 +51,7 @@ int weigh_next_step(lab::Run& run, const lab::Journal& journal) {
   }
   // Of several restarts in one instant, the one with a repair says most.
   const bool repairs =
-      std::any_of(world.events().begin(), world.events().end(),
-                  [](const sim::Event& event) { return event.kind == sim::Event::Kind::Recovered; });
+      std::ranges::contains(world.events(), sim::Event::Kind::Recovered, &sim::Event::kind);
   return world.mistakes().empty() && !repairs ? static_cast<int>(most) : kOfMistake;
 }
 

@@ -110,8 +110,8 @@ bool has_bytes_of(const StoredEntry& stored, const storage::MemoryDisk& disk) {
 // The entries that a crash took from the server's memory. Null if all of them were synced.
 const lab::LogChange* loss_in_crash(const lab::History& history, const lab::Mark& crash) {
   const lab::Records<lab::LogChange>& all = history.log_changes;
-  auto at = std::partition_point(all.begin(), all.end(),
-                                 [&](const lab::LogChange& change) { return change.event < crash.event; });
+  auto at = std::ranges::partition_point(
+      all, [&](const lab::LogChange& change) { return change.event < crash.event; });
   for (; at != all.end() && at->event == crash.event; ++at) {
     if (at->node == crash.node && at->is_loss()) return &*at;
   }
@@ -121,8 +121,8 @@ const lab::LogChange* loss_in_crash(const lab::History& history, const lab::Mark
 // The last index of the newest snapshot that the server had received since its last restart, or 0.
 raft::Index snapshot_received_before(const lab::Timeline& timeline, const lab::Mark& crash) {
   const lab::Records<lab::LogChange>& changes = timeline.history().log_changes;
-  const auto end = std::partition_point(changes.begin(), changes.end(),
-                                        [&](const lab::LogChange& one) { return one.event < crash.event; });
+  const auto end = std::ranges::partition_point(
+      changes, [&](const lab::LogChange& one) { return one.event < crash.event; });
   const auto restored =
       std::find_if(std::make_reverse_iterator(end), changes.rend(), [&](const lab::LogChange& one) {
         return one.node == crash.node && one.kind == lab::LogChange::Kind::Restored;
@@ -130,8 +130,8 @@ raft::Index snapshot_received_before(const lab::Timeline& timeline, const lab::M
   if (restored == changes.rend()) return {};
   const lab::LogChange& change = *restored;
   const lab::Records<lab::Mark>& marks = timeline.marks();
-  auto mark = std::partition_point(marks.begin(), marks.end(),
-                                   [&](const lab::Mark& one) { return one.event <= change.event; });
+  auto mark =
+      std::ranges::partition_point(marks, [&](const lab::Mark& one) { return one.event <= change.event; });
   for (; mark != marks.end() && mark->event < crash.event; ++mark) {
     if (mark->node == crash.node && mark->command != nullptr &&
         mark->command->kind == sim::Command::Kind::Restart)
@@ -179,8 +179,8 @@ bool is_of_kind(const lab::Mark& mark, sim::Command::Kind kind) {
 }
 
 auto newest_mark(const lab::Records<lab::Mark>& marks, const Frame& frame) {
-  return std::make_reverse_iterator(std::partition_point(
-      marks.begin(), marks.end(), [&](const lab::Mark& one) { return one.event <= frame.event; }));
+  return std::make_reverse_iterator(
+      std::ranges::partition_point(marks, [&](const lab::Mark& one) { return one.event <= frame.event; }));
 }
 
 // Under load there are thousands of recent marks, so they are read once for all servers.

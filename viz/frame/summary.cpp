@@ -27,8 +27,7 @@ Words state_of_cluster(const Frame& frame) {
     words += crashed ? " has crashed. " : paused ? " is paused. " : leads;
   }
   if (!is_led) words += "There is no leader. ";
-  if (std::any_of(frame.links.begin(), frame.links.end(), [](const LinkView& link) { return link.cut; }))
-    words += "The network is cut. ";
+  if (std::ranges::any_of(frame.links, &LinkView::cut)) words += "The network is cut. ";
   return words;
 }
 
@@ -51,7 +50,7 @@ Words copies_of(const Frame& frame, const RequestView& write) {
     copies += has_copy ? 1 : 0;
     const LogPast& past = member.past;
     if (!has_copy && past.loss == lab::LogChange::Kind::Overwritten &&
-        std::any_of(past.ghosts.begin(), past.ghosts.end(), is_its))
+        std::ranges::any_of(past.ghosts, is_its))
       overwritten.push_back(kept(server_name(frame, member.id)));
   }
   Words words = copies == 0 ? ", and no log has it"
@@ -65,10 +64,9 @@ Words copies_of(const Frame& frame, const RequestView& write) {
 Words repeats_of(const Frame& frame, const RequestView& write) {
   std::ptrdiff_t most = 0;
   for (const MemberView& member : frame.members) {
-    most = std::max(
-        most, std::count_if(member.entries.begin(), member.entries.end(), [&](const EntryView& entry) {
-          return is_copy_of(write, entry) && entry.is_committed();
-        }));
+    most = std::max(most, std::ranges::count_if(member.entries, [&](const EntryView& entry) {
+                      return is_copy_of(write, entry) && entry.is_committed();
+                    }));
   }
   if (most < 2) return {};
   return Words("It is committed more than once, ") +
@@ -128,8 +126,7 @@ Words outcome_of(const Frame& frame) {
 
 Words summary_of(const Frame& frame) {
   Words words = state_of_cluster(frame);
-  const auto waiting = std::count_if(frame.requests.begin(), frame.requests.end(),
-                                     [](const RequestView& request) { return request.open; });
+  const auto waiting = std::ranges::count_if(frame.requests, &RequestView::open);
   if (waiting > 0) words += waiting == 1 ? "A client is waiting. " : "Clients are waiting. ";
   words.pop_back();
   return words;

@@ -41,8 +41,7 @@ const lab::TracedMessage* latest_from(raft::NodeId sender, const std::vector<lab
     if (one.from != sender || one.to != frame.player || one.lost || one.term.is_zero() ||
         one.type == raft::MessageType::MsgPreVote || one.type == raft::MessageType::MsgPreVoteResp)
       return false;
-    return one.ended_us >= 0 || std::any_of(frame.messages.begin(), frame.messages.end(),
-                                            [&](const MessageView& view) { return view.id == one.id; });
+    return one.ended_us >= 0 || std::ranges::contains(frame.messages, one.id, &MessageView::id);
   };
   const auto found = std::find_if(messages.rbegin(), messages.rend(), reaches);
   return found == messages.rend() ? nullptr : &*found;
@@ -77,7 +76,7 @@ void hide_from(raft::NodeId player, const lab::Timeline& timeline, Frame& frame)
       return one.from == leader.node && one.to == player && one.term == leader.term && !one.lost &&
              one.ended_us >= 0 && one.type != raft::MessageType::MsgVote;
     };
-    return leader.node != player && std::none_of(messages.begin(), messages.end(), is_from_it);
+    return leader.node != player && std::ranges::none_of(messages, is_from_it);
   });
   std::erase_if(frame.requests, [&](const RequestView& request) { return request.node != player; });
   std::erase_if(frame.marks, [](const lab::Mark& mark) {

@@ -19,7 +19,7 @@ bool brings_news(const Frame& frame, const raft::Message& message) {
   if (message.term != status.hard_state.term) return true;
   if (!raft::is_response(message.type))
     return message.commit > status.hard_state.commit || status.soft_state.leader != message.from;
-  return std::any_of(status.progress.begin(), status.progress.end(), [&](const raft::ProgressView& peer) {
+  return std::ranges::any_of(status.progress, [&](const raft::ProgressView& peer) {
     return peer.id == message.from && message.type == raft::MessageType::MsgAppResp &&
            peer.match < message.index;
   });

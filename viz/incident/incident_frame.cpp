@@ -157,8 +157,7 @@ class IncidentFrameBuilder {
       return partition.outage->kind == logs::Outage::Kind::Link && partition.has_both_logs &&
              ((pair[0] == from && pair[1] == to) || (pair[0] == to && pair[1] == from));
     };
-    return are_parted(from, to) ||
-           std::any_of(moment_.partitions.begin(), moment_.partitions.end(), cuts_it);
+    return are_parted(from, to) || std::ranges::any_of(moment_.partitions, cuts_it);
   }
 
   void add_links_from(std::size_t from) {
@@ -174,8 +173,7 @@ class IncidentFrameBuilder {
     std::vector<int> sides;  // of frame_.islands
     for (std::size_t member = 0; member < moment_.members.size(); ++member) {
       const int side = moment_.sides[member];
-      const auto island =
-          static_cast<std::size_t>(std::find(sides.begin(), sides.end(), side) - sides.begin());
+      const auto island = static_cast<std::size_t>(std::ranges::find(sides, side) - sides.begin());
       if (island == sides.size()) {
         sides.push_back(side);
         frame_.islands.emplace_back();
@@ -253,8 +251,7 @@ class IncidentFrameBuilder {
       return vote.from == complaint.self && vote.to == complaint.peer && is_lost(vote);
     };
     const Annotation::Target link{TargetKind::Link, id_of(complaint.self), id_of(complaint.peer)};
-    if (std::any_of(moment_.ballots.begin(), moment_.ballots.end(), is_lost_there) ||
-        find_annotation(frame_, link) != nullptr)
+    if (std::ranges::any_of(moment_.ballots, is_lost_there) || find_annotation(frame_, link) != nullptr)
       return;
     const std::string& self = name(complaint.self);
     const std::string& peer = name(complaint.peer);

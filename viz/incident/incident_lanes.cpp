@@ -80,9 +80,7 @@ void IncidentLanes::go_to_place(float place, const Rect& area) {
   const logs::TimeUs time_us =
       model().axis.unfolded(from_us_ + static_cast<logs::TimeUs>(share * static_cast<double>(span_us_)));
   const std::vector<Turn>& turns = model().moments.turns();
-  const auto next =
-      std::lower_bound(turns.begin(), turns.end(), time_us,
-                       [](const Turn& turn, logs::TimeUs time) { return turn.time_us < time; });
+  const auto next = std::ranges::lower_bound(turns, time_us, {}, &Turn::time_us);
   const Turn* near = nullptr;
   float least = kSnap;
   const auto consider = [&](const Turn& turn) {
@@ -265,11 +263,9 @@ void IncidentLanes::draw_outage(const logs::Outage& outage, std::uint32_t member
   const char* words = down ? "down" : still ? "paused" : "unreachable";
   // A leader's bar may lie on a server that still runs.
   const bool has_bar =
-      !down && std::any_of(account().chronicle.leader_terms.begin(), account().chronicle.leader_terms.end(),
-                           [&](const logs::LeaderTerm& term) {
-                             return term.member == member && term.from_us < outage.until_us &&
-                                    term.until_us > outage.from_us;
-                           });
+      !down && std::ranges::any_of(account().chronicle.leader_terms, [&](const logs::LeaderTerm& term) {
+        return term.member == member && term.from_us < outage.until_us && term.until_us > outage.from_us;
+      });
   const Pen pen = ui_->medium(type::kSmall, still ? theme().muted : theme().bad);
   const Rect seen = common(box, area);
   if (!has_bar && box.h >= 14 && text_width(pen, words) + 12 < seen.w) {

@@ -11,10 +11,10 @@ bool is_silent_and_runs(const logs::Account& account, std::uint32_t member) {
   const auto ended = [&](const logs::Outage& outage) {
     const auto& who = outage.members;
     return outage.kind == logs::Outage::Kind::Down && !outage.came_back &&
-           std::find(who.begin(), who.end(), member) != who.end();
+           std::ranges::contains(who, member);
   };
   const auto& outages = account.chronicle.outages;
-  return account.history.collection().until_us > 0 && std::none_of(outages.begin(), outages.end(), ended);
+  return account.history.collection().until_us > 0 && std::ranges::none_of(outages, ended);
 }
 
 }  // namespace

@@ -36,8 +36,8 @@ const Frame& IncidentSource::frame(const Looking& /*looking*/) {
 
 std::size_t IncidentSource::events_until(logs::TimeUs time_us) const {
   const auto& turns = model_->moments.turns();
-  const auto later = std::partition_point(
-      turns.begin(), turns.end(), [&](const logs::Moments::Turn& turn) { return turn.time_us <= time_us; });
+  const auto later = std::ranges::partition_point(
+      turns, [&](const logs::Moments::Turn& turn) { return turn.time_us <= time_us; });
   return static_cast<std::size_t>(later - turns.begin());
 }
 
@@ -45,9 +45,8 @@ void IncidentSource::set_time(logs::TimeUs time_us) {
   time_us_ = time_us;
   is_stale_ = true;
   const auto& story = model_->account.story;
-  const auto later = std::partition_point(story.begin(), story.end(), [&](const logs::Sentence& sentence) {
-    return sentence.time_us <= time_us;
-  });
+  const auto later = std::ranges::partition_point(
+      story, [&](const logs::Sentence& sentence) { return sentence.time_us <= time_us; });
   sentences_ = static_cast<std::size_t>(later - story.begin());
 }
 

@@ -138,7 +138,7 @@ std::string winners_in_brief(const EditorRoom& room) {
     if (room.answers.elections[row].wins) names.push_back(room.draft.table().name(row));
   }
   const auto& all = room.answers.elections;
-  if (std::all_of(all.begin(), all.end(), [](const tables::Candidacy& one) { return one.certain; }))
+  if (std::ranges::all_of(all, &tables::Candidacy::certain))
     return names.empty() ? "Nobody" : base::listed(names);
   return names.empty() ? "It depends on the unknown logs" : "At least " + base::listed(names);
 }

@@ -80,10 +80,9 @@ bool is_safe_entry(const EditorRoom& room, std::size_t index, raft::Term term) {
   const TableAnswers& answers = room.answers;
   if (!answers.contradictions.empty() || index > answers.safety.safe_through.value()) return false;
   const std::vector<tables::Row>& rows = room.draft.table().rows;
-  const auto newest =
-      std::max_element(rows.begin(), rows.end(), [](const tables::Row& a, const tables::Row& b) {
-        return !tables::is_up_to_date(a.last(), b.last());
-      });
+  const auto newest = std::ranges::max_element(rows, [](const tables::Row& a, const tables::Row& b) {
+    return !tables::is_up_to_date(a.last(), b.last());
+  });
   return index <= newest->log.size() && newest->log[index - 1] == term;
 }
 

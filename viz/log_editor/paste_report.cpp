@@ -26,8 +26,8 @@ base::Status PasteReport::read(std::string_view text, tables::Corrections correc
   const auto rank = [](const tables::TextPart& part) {
     return part.id ? 0 : part.why == tables::kMarkup ? 2 : 1;
   };
-  std::stable_sort(reading->ignored.begin(), reading->ignored.end(),
-                   [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
+  std::ranges::stable_sort(reading->ignored,
+                           [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
   const bool has_lines = !reading->servers.empty() && reading->servers.back().line > 1;
   if (has_lines || !reading->ignored.empty() || !reading->assumptions.empty())
     attempts_.push_back({std::move(corrections), std::move(*reading)});

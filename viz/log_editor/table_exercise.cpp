@@ -96,7 +96,7 @@ base::Result<ExerciseDraft> draft_who_wins(const tables::Table& table, const sim
     if (!all[row].certain) return base::Error{"An undecided question makes no exercise. " + all[row].why};
     std::string why = all[row].why;
     const std::vector<tables::Ballot>& ballots = all[row].ballots;
-    const auto rejection = std::find_if(ballots.begin(), ballots.end(), [&](const tables::Ballot& ballot) {
+    const auto rejection = std::ranges::find_if(ballots, [&](const tables::Ballot& ballot) {
       return ballot.certain && !ballot.granted &&
              !table.rows[static_cast<std::size_t>(&ballot - ballots.data())].crashed;
     });

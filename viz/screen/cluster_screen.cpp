@@ -12,8 +12,7 @@ namespace raftarium::viz {
 void refuse_other_popups(const Selection& selection, DrawResult& result) {
   static constexpr std::array<std::string_view, 7> kOfEveryScreen{"",     "speed", "menu",      "form",
                                                                   "help", "signs", "properties"};
-  if (std::find(kOfEveryScreen.begin(), kOfEveryScreen.end(), selection.open_popup) == kOfEveryScreen.end())
-    result.refuse(kOnlyInTheLaboratory);
+  if (!std::ranges::contains(kOfEveryScreen, selection.open_popup)) result.refuse(kOnlyInTheLaboratory);
 }
 
 const Frame& ClusterScreen::frame() {

@@ -13,8 +13,7 @@ namespace raftarium::viz {
 namespace {
 
 const lab::BranchView& current_of(const Frame& frame) {
-  return *std::find_if(frame.branches.begin(), frame.branches.end(),
-                       [&](const lab::BranchView& branch) { return branch.id == frame.branch; });
+  return *std::ranges::find(frame.branches, frame.branch, &lab::BranchView::id);
 }
 
 void update_side(const lab::Timeline& timeline, const Frame& frame, SideView& side) {

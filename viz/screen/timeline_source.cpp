@@ -115,8 +115,7 @@ void TimelineSource::step_to_change(Direction direction) {
 
 void TimelineSource::step_to_message() {
   const auto has_arrived = [](const sim::World& world) {
-    return std::any_of(world.events().begin(), world.events().end(),
-                       [](const sim::Event& event) { return event.kind == sim::Event::Kind::Delivered; });
+    return std::ranges::contains(world.events(), sim::Event::Kind::Delivered, &sim::Event::kind);
   };
   if (const auto event = next_event_where(*timeline_, has_arrived)) seek_found_event(*timeline_, *event);
 }
@@ -145,7 +144,7 @@ base::Status TimelineSource::step_to_mark(Direction direction, std::uint32_t kin
   };
   const auto has_mark = [&](const sim::World& world) {
     const std::vector<lab::Mark> marks = lab::marks_of(world);
-    return std::any_of(marks.begin(), marks.end(), is_wanted);
+    return std::ranges::any_of(marks, is_wanted);
   };
   if (!target) target = next_event_where(*timeline_, has_mark);
   if (!target) {

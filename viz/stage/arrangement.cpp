@@ -61,7 +61,7 @@ void enlarge_type(Stage& stage) {
 void choose_type(Stage& stage) {
   constexpr std::size_t kCrowd = 8;  // servers
   const float share = stage.frame.members.size() >= kCrowd ? 0.7F : 1;
-  const auto row = std::find_if(kStageTypes.begin(), kStageTypes.end(), [&](const StageType& one) {
+  const auto row = std::ranges::find_if(kStageTypes, [&](const StageType& one) {
     return stage.panel.w * share >= one.min_area.x && stage.area.h * share >= one.min_area.y;
   });
   if (row == kStageTypes.end()) return;
@@ -119,7 +119,7 @@ bool try_large_servers(const Stage& stage, RingRoom room) {
   room.growth = kGrowth;
   const std::span<const Plate> plates = is_half ? std::span<const Plate>(kPlatesWithNotes).first(4)
                                                 : std::span<const Plate>(kPlates).first(4);
-  return std::any_of(plates.begin(), plates.end(), [&](const Plate& plate) {
+  return std::ranges::any_of(plates, [&](const Plate& plate) {
     return (is_half || plate.size.y <= room.plate.y) && try_plate(stage, room, plate, 0) &&
            stage.kept.layout.ring.radius >= wanted;
   });
@@ -239,8 +239,8 @@ void update_network(Stage& stage) {
   for (std::size_t i = 0; i < stage.at.size(); ++i)
     key.insert(key.end(), {stage.at[i].x, stage.at[i].y, static_cast<float>(stage.island[i])});
   std::vector<float>& known = stage.kept.network_key;
-  if (std::equal(key.begin(), key.end(), known.begin(), known.end())) return;
-  known.assign(key.begin(), key.end());
+  if (std::ranges::equal(key, known)) return;
+  known.assign_range(key);
   find_regions(stage);
   find_routes(stage);
 }
@@ -257,8 +257,7 @@ std::size_t Stage::index_of(raft::NodeId id) const {
   const auto usual = static_cast<std::size_t>(id.value() - 1);
   if (usual < frame.members.size() && frame.members[usual].id == id) return usual;
   const auto is_it = [&](const MemberView& member) { return member.id == id; };
-  return static_cast<std::size_t>(std::find_if(frame.members.begin(), frame.members.end(), is_it) -
-                                  frame.members.begin());
+  return static_cast<std::size_t>(std::ranges::find_if(frame.members, is_it) - frame.members.begin());
 }
 
 float Stage::strength_of(const MemberView& member) const {

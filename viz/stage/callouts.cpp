@@ -55,8 +55,7 @@ bool is_essential(const Callout& row) {
 // A phone's ring leaves little room next to a server, so what a step has done there may stand further away.
 bool may_stray(const Stage& stage, const CalloutPanel& panel) {
   return stage.ui.narrow() && panel.rows.front().tone != Tone::Harm &&
-         std::any_of(panel.rows.begin(), panel.rows.end(),
-                     [](const Callout& row) { return row.kind == Kind::Tag; });
+         std::ranges::contains(panel.rows, Kind::Tag, &Callout::kind);
 }
 
 bool leaves_out(const CalloutStyle& style, const Callout& row) {
@@ -75,7 +74,7 @@ Pen pen_of_callout(const Stage& stage, const Callout& row) {
 // Counts all digits as wide ones, so that a block does not tremble while a time runs down.
 float steady_width(const Pen& pen, std::string_view text) {
   Words widest(text);
-  std::replace_if(widest.begin(), widest.end(), [](char c) { return c >= '0' && c <= '9'; }, '4');
+  std::ranges::replace_if(widest, [](char c) { return c >= '0' && c <= '9'; }, '4');
   return text_width(pen, widest);
 }
 
@@ -190,9 +189,9 @@ Passing<Rect> tally_places_in_row(const Stage& stage, std::size_t member, Vec2 s
     places.push_back({std::min(words.empty() ? row.x : words.x, right),
                       std::max(matrix.foot_of(member) + 1, words.bottom() + 2.5F), size.x, size.y});
   constexpr std::uint64_t kShortLog = 8;
-  if (matrix.last.value() > kShortLog) std::reverse(places.begin(), places.end());
+  if (matrix.last.value() > kShortLog) std::ranges::reverse(places);
   const Passing<Rect> others = places_in_row(stage, member, size);
-  places.insert(places.end(), others.begin(), others.end());
+  places.append_range(others);
   return places;
 }
 
@@ -206,8 +205,8 @@ float distance_to_server(const Stage& stage, std::size_t member, const Rect& box
 
 bool is_nearest_server(const Stage& stage, std::size_t member, const Rect& box) {
   const float own = distance_to_server(stage, member, box);
-  return std::none_of(stage.at.begin(), stage.at.end(),
-                      [&](Vec2 other) { return distance_to(other, box) - stage.radius < own - 1; });
+  return std::ranges::none_of(stage.at,
+                              [&](Vec2 other) { return distance_to(other, box) - stage.radius < own - 1; });
 }
 
 // Beside the server on the outside of the ring, or next to its plate. Then all around it. The walls around an
@@ -274,7 +273,7 @@ Passing<Rect> floating_places(const Stage& stage, std::size_t member, Vec2 size)
 
 // A tally is shown while its server's messages travel, so it should not hide them.
 bool cuts_links(const Stage& stage, std::size_t member, const Rect& box) {
-  return !stage.rows && std::any_of(stage.at.begin(), stage.at.end(), [&](Vec2 other) {
+  return !stage.rows && std::ranges::any_of(stage.at, [&](Vec2 other) {
     return part_within(stage.at[member], other, box).has_value();
   });
 }
@@ -295,8 +294,8 @@ void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, La
   const CalloutPanel::Form& form = panel.forms.back();
   const CalloutStyle& style = kCalloutStyles.at(form.style);
   const auto shown = std::span(panel.rows).first(form.rows);
-  const bool counts = std::any_of(shown.begin(), shown.end(), has_tally);
-  const bool explains = std::any_of(shown.begin(), shown.end(), is_essential);
+  const bool counts = std::ranges::any_of(shown, has_tally);
+  const bool explains = std::ranges::any_of(shown, is_essential);
   float cost = style.cost + (explains && style.is_brief && !stage.rows ? kCostOfBriefReason : 0);
   for (const Callout& lost : std::span(panel.rows).subspan(form.rows))
     cost += lost.tone == Tone::Harm ? kCostOfLostHarm
@@ -334,7 +333,7 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
   const MemberView& member = stage.frame.members[panel.member];
   const Callout& first = panel.rows.front();
   const bool is_deciding = stage.decision != nullptr && stage.decision->server == member.id;
-  const bool counts = std::any_of(panel.rows.begin(), panel.rows.end(), has_tally);
+  const bool counts = std::ranges::any_of(panel.rows, has_tally);
   LabelRequest request{about(first.kind).region, first.tone == Tone::Harm    ? Priority::Harm
                                                  : is_deciding && counts     ? Priority::Tally
                                                  : is_deciding               ? Priority::Decision
@@ -344,7 +343,7 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
   for (std::size_t index = 0; index < kCalloutStyles.size(); ++index) {
     const CalloutStyle& style = kCalloutStyles.at(index);
     if ((style.is_in_line && !stage.rows) || (style.is_floating && first.tone != Tone::Harm)) continue;
-    if (!counts && std::none_of(panel.rows.begin(), panel.rows.end(), is_essential) &&
+    if (!counts && std::ranges::none_of(panel.rows, is_essential) &&
         (style.tally == TallyForm::Bar || (style.tally == TallyForm::None && !style.is_floating)))
       continue;
     Vec2 size;
@@ -366,8 +365,7 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
 void move_to_line_of_words(Stage& stage, CalloutPanel& panel) {
   Rect& words = stage.states[panel.member].words;
   if (!stage.rows || words.empty() || words.x + 8 < stage.matrix.row_of(panel.member).x ||
-      stage.matrix.below >= 1.5F * stage.font ||
-      std::none_of(panel.rows.begin(), panel.rows.end(), is_essential) ||
+      stage.matrix.below >= 1.5F * stage.font || std::ranges::none_of(panel.rows, is_essential) ||
       panel.rows.front().tone == Tone::Harm)
     return;
   const auto moves = [](const Callout& row) { return is_essential(row) || has_tally(row); };
@@ -453,7 +451,7 @@ void lay_out_callouts(Stage& stage) {
 }
 
 bool has_dropped(const Stage& stage, std::size_t member, Callout::Kind kind) {
-  return std::any_of(stage.callouts.begin(), stage.callouts.end(), [&](const CalloutPanel& panel) {
+  return std::ranges::any_of(stage.callouts, [&](const CalloutPanel& panel) {
     if (panel.member != member || !panel.line.empty()) return false;
     const Candidate& placed = stage.placer.placed(panel.handle);
     for (std::size_t i = 0; i < panel.rows.size(); ++i) {
@@ -479,8 +477,7 @@ void draw_callouts(const Stage& stage) {
     stage.ui.region(
         (stage.half == Stage::Half::Logs ? "log_notes." : "callouts.") + digits(member.id.value()),
         placed.box);
-    if (!stage.rows &&
-        (may_stray(stage, panel) || std::any_of(panel.rows.begin(), panel.rows.end(), is_essential)))
+    if (!stage.rows && (may_stray(stage, panel) || std::ranges::any_of(panel.rows, is_essential)))
       draw_tether(stage, panel.member, placed.box);
     const CalloutPanel::Form& form = panel.forms.at(placed.form);
     const CalloutStyle& style = kCalloutStyles.at(form.style);

@@ -81,8 +81,8 @@ void write_high_cell(Ui& ui, const EntryView& entry, const Rect& cell, float siz
   if (signs_term) note = term_in_cell(entry, small, room - sign);
   const std::array lines{text_in_cell(entry, pen, signs_term ? room : room - sign), note,
                          Words(has_third_line ? "retry" : "")};
-  const auto count = static_cast<float>(
-      std::count_if(lines.begin(), lines.end(), [](const Words& line) { return !line.empty(); }));
+  const auto count =
+      static_cast<float>(std::ranges::count_if(lines, [](const Words& line) { return !line.empty(); }));
   const float pitch = std::min((cell.h - 6) / std::max(1.0F, count), 1.5F * size);
   Vec2 at = cell.center() - Vec2{0, pitch * (count - 1) / 2};
   for (const Words& line : lines) {
@@ -132,8 +132,8 @@ void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rg
 }
 
 Words first_that_fits(const Pen& pen, std::initializer_list<Words> texts, float width) {
-  const auto* found = std::find_if(texts.begin(), texts.end(),
-                                   [&](const Words& text) { return text_width(pen, text) <= width; });
+  const auto* found =
+      std::ranges::find_if(texts, [&](const Words& text) { return text_width(pen, text) <= width; });
   return found == texts.end() ? Words() : *found;
 }
 
@@ -197,10 +197,8 @@ Words newest_values(const std::vector<kv::KeyValue>& store, const Pen& pen, floa
     for (const kv::KeyValue& pair : store) all += (all.empty() ? "" : "  ") + words_of(pair);
     if (store.size() == 1 || text_width(pen, all) <= width) return fit(pen, all, width);
   }
-  const Words newest =
-      words_of(*std::max_element(store.begin(), store.end(), [](const auto& a, const auto& b) {
-        return a.mod_revision < b.mod_revision;
-      }));
+  const Words newest = words_of(*std::ranges::max_element(
+      store, [](const auto& a, const auto& b) { return a.mod_revision < b.mod_revision; }));
   const Words both = newest + " …";
   return text_width(pen, both) <= width ? both : fit(pen, newest, width);
 }

@@ -154,7 +154,7 @@ void draw_records(const DiskStrip& strip) {
   }
   for (const StoredEntry& one : strip.log.entries) {
     const bool is_kept = is_down && one.state == StoredState::Synced &&
-                         std::any_of(caught.begin(), caught.end(), [&](const StoredEntry& other) {
+                         std::ranges::any_of(caught, [&](const StoredEntry& other) {
                            return other.state == StoredState::Kept && other.entry.index == one.entry.index;
                          });
     draw_record(strip, one.entry, is_kept ? StoredState::Kept : one.state);
@@ -262,10 +262,9 @@ bool shows_disks(const Stage& stage) {
   // A low stage needs its room for the harm.
   constexpr float kLowStage = 300;
   const auto is_harmed = [](const MemberView& member) { return member.harm.any(); };
-  const bool has_room =
-      stage.area.h >= kLowStage || std::none_of(frame.members.begin(), frame.members.end(), is_harmed);
+  const bool has_room = stage.area.h >= kLowStage || std::ranges::none_of(frame.members, is_harmed);
   return (view.shows_disks || (is_wanted && has_room && !view.hides_disks)) && !frame.members.empty() &&
-         std::all_of(frame.members.begin(), frame.members.end(), is_read);
+         std::ranges::all_of(frame.members, is_read);
 }
 
 float foot_disk_height(const Stage& stage) { return 54 * stage.scale(); }

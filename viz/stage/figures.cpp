@@ -192,7 +192,7 @@ void draw_compaction_heading(const Stage& stage, const CompactionStep& step, std
 // The first server that the step points at. While time runs, that of the step before.
 const MemberView& compacting_server(const Stage& stage) {
   const std::vector<MemberView>& all = stage.frame.members;
-  const auto named = std::find_if(all.begin(), all.end(), [&](const MemberView& one) {
+  const auto named = std::ranges::find_if(all, [&](const MemberView& one) {
     return stage.decision != nullptr && stage.decision->centers_on(one.id);
   });
   if (named != all.end()) stage.kept.figure_server = named->id;

@@ -35,8 +35,8 @@ void label_server(Stage& stage, std::size_t member, Vec2 inside, const char* nam
               const Vec2 out = stage.at[member] - inside;
               std::array<Vec2, 8> ways{
                   {{1, 0}, {-1, 0}, {0, -1}, {0, 1}, {1, 0.7F}, {-1, 0.7F}, {1, -0.7F}, {-1, -0.7F}}};
-              std::stable_sort(ways.begin(), ways.end(),
-                               [&](Vec2 a, Vec2 b) { return dot_product(a, out) > dot_product(b, out); });
+              std::ranges::stable_sort(
+                  ways, [&](Vec2 a, Vec2 b) { return dot_product(a, out) > dot_product(b, out); });
               Passing<Vec2> places;
               for (const float more : {16.0F, 50.0F, 90.0F}) {
                 const Vec2 away = size * 0.5F + Vec2{1, 1} * (outer_radius(stage.radius) + more);
@@ -81,7 +81,7 @@ void draw_majorities(const Stage& stage) {
       const float angle = 2 * std::numbers::pi_v<float> * (static_cast<float>(i) + 0.5F) / kCorners;
       const Vec2 way{std::cos(angle), std::sin(angle)};
       const auto is_behind = [&](Vec2 a, Vec2 b) { return dot_product(a, way) < dot_product(b, way); };
-      hull.at(i) = im(*std::max_element(servers.begin(), servers.end(), is_behind) +
+      hull.at(i) = im(*std::ranges::max_element(servers, is_behind) +
                       way * (outer_radius(stage.radius) + (is_first ? 0.0F : 3.0F)));
     }
     const Rgb color = color_of_majority(stage, is_first);

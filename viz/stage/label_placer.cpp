@@ -49,8 +49,7 @@ LabelPlacer::Handle LabelPlacer::request(LabelRequest request) {
 
 std::optional<Rect> LabelPlacer::last_place_of(const LabelRequest& request) const {
   if (memory_ == nullptr || request.key.kind.empty()) return Rect();
-  const auto found = std::find_if(memory_->begin(), memory_->end(),
-                                  [&](const LastPlace& last) { return last.key == request.key; });
+  const auto found = std::ranges::find(*memory_, request.key, &LastPlace::key);
   if (found == memory_->end()) return std::nullopt;
   return found->box;
 }
@@ -80,7 +79,7 @@ void LabelPlacer::place(Priority after, const std::function<void()>& reserves) {
   const auto rank = [&](Handle handle) {
     return std::tuple(requests_[handle].priority, !last[handle].has_value(), handle);
   };
-  std::sort(order.begin(), order.end(), [&](Handle a, Handle b) { return rank(a) < rank(b); });
+  std::ranges::sort(order, [&](Handle a, Handle b) { return rank(a) < rank(b); });
   if (memory_ != nullptr) memory_->clear();
   bool has_reserved = !reserves;
   for (const Handle handle : order) {
@@ -106,8 +105,7 @@ bool LabelPlacer::is_free(const Rect& box) const {
   if (box.x < in.x || box.y < in.y || box.right() > in.right() || box.bottom() > in.bottom()) return false;
   const auto touches = [&](const Disc& disc) { return distance_to(disc.center, box) < disc.radius; };
   const auto overlaps = [&](const Rect& other) { return overlap(other, box); };
-  return std::none_of(boxes_.begin(), boxes_.end(), overlaps) &&
-         std::none_of(discs_.begin(), discs_.end(), touches);
+  return std::ranges::none_of(boxes_, overlaps) && std::ranges::none_of(discs_, touches);
 }
 
 Rect LabelPlacer::inside(Rect box) const {
@@ -140,7 +138,7 @@ Passing<LabelPlacer::Interval> LabelPlacer::hidden_parts(Vec2 from, Vec2 to) con
     const float half = std::sqrt(depth / square);
     if (nearest + half > 0 && nearest - half < 1) hidden.emplace_back(nearest - half, nearest + half);
   }
-  std::sort(hidden.begin(), hidden.end());
+  std::ranges::sort(hidden);
   return hidden;
 }
 

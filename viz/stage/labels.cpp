@@ -18,8 +18,7 @@ bool wants_first_hint(const Stage& stage) {
   const bool is_beside_chart = !stage.ui.narrow() && stage.panel.w < kSmallStage;
   const bool is_invited = !selection.guide.leads() && !selection.guide.asked && !selection.presenting;
   const auto is_cut = [](const LinkView& link) { return link.cut; };
-  const bool has_tried =
-      selection.chosen || std::any_of(stage.frame.links.begin(), stage.frame.links.end(), is_cut);
+  const bool has_tried = selection.chosen || std::ranges::any_of(stage.frame.links, is_cut);
   return is_invited && !has_tried && !is_beside_chart && stage.at.size() >= 2 &&
          (stage.decision == nullptr || !stage.decision->is_stepped_to);
 }
@@ -85,8 +84,7 @@ void lay_out_corner_labels(Stage& stage) {
     return panel.rows.front().tally.old_voters.any();
   };
   if (const raft::ConfState& now = frame.configuration;
-      !now.voters_outgoing.empty() &&
-      std::none_of(stage.callouts.begin(), stage.callouts.end(), counts_both)) {
+      !now.voters_outgoing.empty() && std::ranges::none_of(stage.callouts, counts_both)) {
     const Words halves =
         "old: " + names_of(frame, now.voters_outgoing) + "\nnew: " + names_of(frame, now.voters);
     add_label(stage,

@@ -27,8 +27,7 @@ bool hides_setup(const Frame& frame) {
     return member.snapshot_index.value() != 1 ||
            (second != nullptr && second->kind != EntryView::Kind::NoOp);
   };
-  return frame.first_index.value() == 2 &&
-         std::none_of(frame.members.begin(), frame.members.end(), has_early_write);
+  return frame.first_index.value() == 2 && std::ranges::none_of(frame.members, has_early_write);
 }
 
 void find_columns(const Frame& frame, LogMatrix& matrix) {
@@ -40,7 +39,7 @@ void find_columns(const Frame& frame, LogMatrix& matrix) {
     if (last > member.snapshot_index) used.push_back({member.snapshot_index + 1, last});
   }
   used.push_back({matrix.last + 1, matrix.last + 1});
-  std::sort(used.begin(), used.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  std::ranges::sort(used, [](const auto& a, const auto& b) { return a.first < b.first; });
   raft::Index free = matrix.first;
   for (const LogMatrix::Fold& range : used) {
     if (range.first > free + 1) matrix.folds.push_back({free, range.first - 1});
@@ -148,8 +147,7 @@ void measure_columns(const Frame& frame, const Selection& selection, const Decis
   const auto is_harmed = [](const MemberView& one) {
     return !one.harm.lost.empty() || !one.harm.note.empty();
   };
-  if (matrix.lane > 0 && !matrix.has_pointers() &&
-      std::any_of(frame.members.begin(), frame.members.end(), is_harmed))
+  if (matrix.lane > 0 && !matrix.has_pointers() && std::ranges::any_of(frame.members, is_harmed))
     matrix.tail = std::max(matrix.tail, 130.0F);
   float room = area.w - matrix.names - matrix.values - matrix.tail -
                matrix.fold * static_cast<float>(matrix.folds.size());

@@ -100,11 +100,10 @@ void add_conflict_note(const LogRow& row, const Theme& theme, Passing<LogNote>& 
     if (conflict == Conflict::None) continue;
     if (conflict == Conflict::WithOthers) {
       // Either log may be the better one.
-      const auto other =
-          std::find_if(row.frame.members.begin(), row.frame.members.end(), [&](const MemberView& one) {
-            const EntryView* there = entry_at(one, entry.index);
-            return there != nullptr && !same_entry(*there, entry);
-          });
+      const auto other = std::ranges::find_if(row.frame.members, [&](const MemberView& one) {
+        const EntryView* there = entry_at(one, entry.index);
+        return there != nullptr && !same_entry(*there, entry);
+      });
       return notes.push_back(
           {"differs from " + server_name(row.frame, other->id) + " at " + index_words(entry.index),
            "differs", theme.muted, Shown::OnDemand});

@@ -23,8 +23,8 @@ constexpr double kLateClickS =
 Pen offer_pen(const Stage& stage, Rgb color = 0) { return stage.ui.medium(stage.small, color); }
 
 bool is_isolated(const Frame& frame, raft::NodeId id) {
-  return std::all_of(frame.links.begin(), frame.links.end(),
-                     [&](const LinkView& link) { return link.cut || (link.from != id && link.to != id); });
+  return std::ranges::all_of(
+      frame.links, [&](const LinkView& link) { return link.cut || (link.from != id && link.to != id); });
 }
 
 std::uint32_t bit_of(Act act) { return 1U << static_cast<unsigned>(act); }
@@ -70,8 +70,7 @@ void add_timer_offers(Stage& stage, const MemberView& member, bool is_opening) {
   if (is_opening) bar.timers = now;
   for (const Offer& offer : bar.timers) {
     stage.offers.push_back({Words("offer.") + offer.name, Words(offer.label), offer.command,
-                            std::any_of(now.begin(), now.end(),
-                                        [&](const Offer& one) { return one.command == offer.command; })});
+                            std::ranges::contains(now, offer.command, &Offer::command)});
   }
 }
 
@@ -156,7 +155,7 @@ Vec2 arrange_offers(Stage& stage, std::size_t lines, Vec2 corner = {}) {
                  std::max(kTouchTarget, text_width(offer_pen(stage), widest) + padding), height};
     widths[line] += offer.box.w;
   }
-  const float width = *std::max_element(widths.begin(), widths.end());
+  const float width = *std::ranges::max_element(widths);
   for (std::size_t i = 0; i < stage.offers.size(); ++i) {
     Rect& box = stage.offers[i].box;
     const float stretch = width / widths[i / in_a_line];
@@ -219,8 +218,7 @@ void place_bar(Stage& stage, Vec2 at) {
                                          {0, -1.4F},
                                          {0, -1.8F}}};
   OfferBar& bar = stage.kept.bar;
-  const auto stack = std::find_if(stage.stacks.begin(), stage.stacks.end(),
-                                  [&](const WaitingStack& one) { return one.at == at; });
+  const auto stack = std::ranges::find(stage.stacks, at, &WaitingStack::at);
   const bool is_of_message = bar.subject.message != 0 || stack != stage.stacks.end();
   const float radius = is_of_message ? kMessageRadius : stage.radius;
   const Vec2 away =
@@ -270,11 +268,11 @@ void lay_out_offers(Stage& stage) {
   }
   bar.subject = at ? view.offers_for : Subject{};
   if (bar.subject == Subject{}) return;
-  stage.offers.erase(std::remove_if(stage.offers.begin(), stage.offers.end(),
-                                    [&](const StageOffer& offer) {
-                                      return offer.command && !stage.selection.allows(offer.command->kind);
-                                    }),
-                     stage.offers.end());
+  std::erase_if(
+
+      stage.offers, [&](const StageOffer& offer) {
+        return offer.command && !stage.selection.allows(offer.command->kind);
+      });
   // An exercise that is only to be watched offers nothing, and others may allow nothing at a client's message.
   const bool is_watched = stage.selection.guide.allowed_acts == std::uint64_t{0};
   if (!is_watched && !stage.selection.guide.moves && !stage.kept.client_message)

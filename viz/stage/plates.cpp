@@ -29,7 +29,7 @@ Words term_in_words(const Stage& stage, const MemberView& member, bool with_chan
 bool has_crashed_after_leading(const Frame& frame, const MemberView& member) {
   const raft::HardState& state = member.status.hard_state;
   return member.process == Process::Crashed && state.vote == member.id &&
-         std::any_of(frame.marks.begin(), frame.marks.end(), [&](const lab::Mark& mark) {
+         std::ranges::any_of(frame.marks, [&](const lab::Mark& mark) {
            return mark.kind == lab::Mark::Kind::Leader && mark.node == member.id &&
                   mark.term == state.term && mark.event <= frame.event;
          });
@@ -41,7 +41,7 @@ bool draw_harm_in_words(const Stage& stage, std::size_t i) {
     return panel.member == i && panel.rows.front().tone == Callout::Tone::Harm &&
            stage.placer.placed(panel.handle).box.empty();
   };
-  const auto panel = std::find_if(stage.callouts.begin(), stage.callouts.end(), is_dropped);
+  const auto panel = std::ranges::find_if(stage.callouts, is_dropped);
   if (panel == stage.callouts.end()) return false;
   const MemberView& member = stage.frame.members[i];
   const Harm& harm = member.harm;
@@ -64,7 +64,7 @@ void draw_state_words(const Stage& stage, std::size_t i) {
   const Rect& box = stage.states[i].words;
   // Half a word would be harder to read than none.
   const auto covers = [&](const StageOffer& offer) { return overlap(offer.box, box); };
-  if (!stage.stacks.empty() && std::any_of(stage.offers.begin(), stage.offers.end(), covers)) return;
+  if (!stage.stacks.empty() && std::ranges::any_of(stage.offers, covers)) return;
   Words role = role_word(member, own_standing(stage.frame.configuration, member));
   const Words name = server_name(stage.frame, member.id);
   if (stage.has_name_beside(i) || (stage.rows && name.size() > kShortName)) role = name + " " + role;
@@ -123,7 +123,7 @@ std::uint64_t cells_in_strip(const Stage& stage) {
   };
   const std::vector<MemberView>& all = stage.frame.members;
   const std::size_t cells = stage.kept.plate.cells;
-  return cells > 2 && std::any_of(all.begin(), all.end(), needs_room) ? cells - 1 : cells;
+  return cells > 2 && std::ranges::any_of(all, needs_room) ? cells - 1 : cells;
 }
 
 // The indexes that the strip must not leave out: its log's end, its marks, and what it has lost.
@@ -306,8 +306,7 @@ void draw_strip(const Stage& stage, std::size_t i) {
 
 // The words of a server with lost entries are not reserved yet, so the other plates count as a whole.
 bool is_free_beside_plates(const Stage& stage, std::size_t own, const Rect& box) {
-  return stage.placer.is_free(box) &&
-         std::none_of(stage.states.begin(), stage.states.end(), [&](const StatePlaces& one) {
+  return stage.placer.is_free(box) && std::ranges::none_of(stage.states, [&](const StatePlaces& one) {
            return &one != &stage.states[own] && overlap(one.whole, box);
          });
 }

@@ -15,8 +15,7 @@ namespace {
 using lab::StageDetail;
 
 const raft::ProgressView* progress_of(const raft::Status& leader, raft::NodeId peer) {
-  const auto found = std::find_if(leader.progress.begin(), leader.progress.end(),
-                                  [&](const raft::ProgressView& one) { return one.id == peer; });
+  const auto found = std::ranges::find(leader.progress, peer, &raft::ProgressView::id);
   return found == leader.progress.end() || peer == leader.id ? nullptr : &*found;
 }
 
@@ -41,7 +40,7 @@ Passing<Vec2> places_under(const Stage& stage, std::size_t i, float x, Vec2 size
         (misleads ? misleading : places).push_back({at, matrix.foot_of(i) + 1 + line + size.y / 2});
     }
   }
-  places.insert(places.end(), misleading.begin(), misleading.end());
+  places.append_range(misleading);
   return places;
 }
 
@@ -77,7 +76,7 @@ bool turns_on(const Stage& stage, const MemberView& member, std::initializer_lis
   const DecisionMark* decision = stage.decision;
   return decision != nullptr && decision->server == member.id && decision->gist.rule &&
          !stage.selection.guide.details && !stage.selection.guide.basics() &&
-         std::find(rules.begin(), rules.end(), *decision->gist.rule) != rules.end();
+         std::ranges::contains(rules, *decision->gist.rule);
 }
 
 void add_own_pointers(Stage& stage, std::size_t i) {
@@ -139,9 +138,8 @@ void add_leaders_pointers(Stage& stage, std::size_t i, const MemberView& leader)
   const auto is_other = [&](const MemberView& one) {
     return &one != &leader && decision->involves(one.id);
   };
-  const bool is_in_step = decision != nullptr &&
-                          (decision->involves(member.id) ||
-                           std::none_of(stage.frame.members.begin(), stage.frame.members.end(), is_other));
+  const bool is_in_step = decision != nullptr && (decision->involves(member.id) ||
+                                                  std::ranges::none_of(stage.frame.members, is_other));
   const bool is_selected =
       (stage.is_selected(member) || stage.is_selected(leader)) && !stage.selection.guide.basics();
   const Words whose = server_name(stage.frame, leader.id) + "'s ";
@@ -290,8 +288,7 @@ void lay_out_pointers(Stage& stage) {
     if (state.lost.empty()) continue;
     const auto is_drawn = [&](const EntryView& entry) { return !stage.cell_of(i, entry.index).empty(); };
     const std::vector<EntryView>& ghosts = ghosts_of(stage.frame.members[i]);
-    add_loss_label(stage, i, state.lost,
-                   static_cast<std::size_t>(std::count_if(ghosts.begin(), ghosts.end(), is_drawn)));
+    add_loss_label(stage, i, state.lost, static_cast<std::size_t>(std::ranges::count_if(ghosts, is_drawn)));
   }
   if (!stage.rows || !stage.matrix.has_pointers() || stage.arrival < 1) return;
   const MemberView* leader = shown_leader(stage.frame, stage.selection, stage.decision);

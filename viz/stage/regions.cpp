@@ -63,7 +63,7 @@ RegionLabel label_of(const Stage& stage, const IslandRegion& region) {
 }
 
 bool can_send(const Stage& stage, int from, int to) {
-  return std::any_of(stage.frame.links.begin(), stage.frame.links.end(), [&](const LinkView& link) {
+  return std::ranges::any_of(stage.frame.links, [&](const LinkView& link) {
     return !link.cut && stage.island[stage.index_of(link.from)] == from &&
            stage.island[stage.index_of(link.to)] == to;
   });
@@ -133,15 +133,13 @@ void request_heal_button(Stage& stage, const Border& cut) {
 void label_region(Stage& stage, const IslandRegion& region, const char* name) {
   const RegionLabel label = label_of(stage, region);
   const auto is_same = [&](const IslandRegion& other) { return other.island == region.island; };
-  const bool is_first =
-      &*std::find_if(stage.kept.regions.begin(), stage.kept.regions.end(), is_same) == &region;
+  const bool is_first = &*std::ranges::find_if(stage.kept.regions, is_same) == &region;
   // The first rounds of Invent Raft have no majorities to count.
   const bool counts = !stage.selection.guide.round || !stage.selection.guide.round->timers;
-  const bool is_one_way =
-      std::any_of(stage.kept.cuts.begin(), stage.kept.cuts.end(), [&](const Border& cut) {
-        const auto island = static_cast<int>(region.island);
-        return (cut.group_a == island || cut.group_b == island) && receiving_side(stage, cut);
-      });
+  const bool is_one_way = std::ranges::any_of(stage.kept.cuts, [&](const Border& cut) {
+    const auto island = static_cast<int>(region.island);
+    return (cut.group_a == island || cut.group_b == island) && receiving_side(stage, cut);
+  });
   const Words title =
       is_first ? (!counts      ? Words("cut off")
                   : is_one_way ? "one-way cut, " + label.title
@@ -170,9 +168,8 @@ bool is_passed(const Stage& stage, const Border& cut) {
     return arrow.end == 1 &&
            (arrow.curve.at(0).y < cut.line.front().y) != (arrow.curve.at(1).y < cut.line.front().y);
   };
-  return stage.rows && (std::any_of(stage.arrived.arrows.begin(), stage.arrived.arrows.end(), passes) ||
-                        (stage.decision != nullptr &&
-                         std::any_of(stage.leading.arrows.begin(), stage.leading.arrows.end(), passes)));
+  return stage.rows && (std::ranges::any_of(stage.arrived.arrows, passes) ||
+                        (stage.decision != nullptr && std::ranges::any_of(stage.leading.arrows, passes)));
 }
 
 }  // namespace

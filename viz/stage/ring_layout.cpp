@@ -198,7 +198,7 @@ RingLayout lay_out_ring(const RingRoom& room) {
 }
 
 int outer_group(const std::vector<int>& group) {
-  const auto size_of = [&](int one) { return std::count(group.begin(), group.end(), one); };
+  const auto size_of = [&](int one) { return std::ranges::count(group, one); };
   return *std::max_element(group.rbegin(), group.rend(),
                            [&](int a, int b) { return size_of(a) < size_of(b); });
 }
@@ -207,11 +207,10 @@ std::vector<std::size_t> seats_in_partition(const std::vector<int>& group) {
   std::vector<std::size_t> seats(group.size());
   std::iota(seats.begin(), seats.end(), std::size_t{0});
   const int outer = outer_group(group);
-  if (std::all_of(group.begin(), group.end(),
-                  [&](int one) { return one == outer || arcs_of(one, group) == 1; }))
+  if (std::ranges::all_of(group, [&](int one) { return one == outer || arcs_of(one, group) == 1; }))
     return seats;
   std::vector<int> arcs = group;  // the group that each seat belongs to
-  std::sort(arcs.begin(), arcs.end());
+  std::ranges::sort(arcs);
   std::vector<int> best;
   int most_staying = -1;
   for (std::size_t turn = 0; turn < group.size(); ++turn) {
@@ -240,7 +239,7 @@ std::vector<Wall> walls_in_ring(const std::vector<Vec2>& at, const std::vector<i
   for (std::size_t first = 0; first < at.size(); ++first) {
     const int own = group[first];
     if (own == outer || group[(first + at.size() - 1) % at.size()] == own) continue;
-    const auto size = static_cast<std::size_t>(std::count(group.begin(), group.end(), own));
+    const auto size = static_cast<std::size_t>(std::ranges::count(group, own));
     walls.push_back(wall_around(at, first, size, radius, area));
     walls.back().group = own;
   }

@@ -46,7 +46,7 @@ class RoleDiagram {
   RoleDiagram(const Stage& stage, const Rect& area, float size)
       : stage_(stage), ui_(stage.ui), area_(area), size_(size) {
     const Frame& frame = stage.frame;
-    has_pre_vote_ = std::any_of(frame.members.begin(), frame.members.end(), [&](const MemberView& one) {
+    has_pre_vote_ = std::ranges::any_of(frame.members, [&](const MemberView& one) {
       return frame.cluster_now->of(one.id).pre_vote || one.status.soft_state.role == kAsPreCandidate;
     });
     is_low_ = area.h < 14 * size;
@@ -167,7 +167,7 @@ class RoleDiagram {
                role_word(transition.to) + ".");
     }
     const auto covers = [&](const Rect& other) { return overlap(other, box); };
-    if (std::any_of(taken_.begin(), taken_.end(), covers) || !stage_.figure.contains(box.min()) ||
+    if (std::ranges::any_of(taken_, covers) || !stage_.figure.contains(box.min()) ||
         !stage_.figure.contains(box.max()))
       return;
     taken_.push_back(box);

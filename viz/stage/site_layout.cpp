@@ -42,7 +42,7 @@ Vec2 place_in_ring(int i, int count) {
 }
 
 int servers_at(const SitePlan& plan, int site) {
-  return static_cast<int>(std::count(plan.of_servers.begin(), plan.of_servers.end(), site));
+  return static_cast<int>(std::ranges::count(plan.of_servers, site));
 }
 
 // Converts steps from server to server into px.
@@ -135,8 +135,7 @@ float gap_between_sites(float radius) { return std::clamp((radius - 14) * 3, 6.0
 }  // namespace
 
 SiteLayout lay_out_sites(const SitePlan& plan, const Rect& area) {
-  const int count =
-      std::max(plan.of_clients, *std::max_element(plan.of_servers.begin(), plan.of_servers.end())) + 1;
+  const int count = std::max(plan.of_clients, *std::ranges::max_element(plan.of_servers)) + 1;
   SiteLayout layout;
   layout.boxes.resize(static_cast<std::size_t>(count));
   layout.ring.seats.resize(plan.of_servers.size());

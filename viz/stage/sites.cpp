@@ -110,7 +110,7 @@ void lay_out_site_line(Stage& stage, const SiteBox& a, const SiteBox& b, bool is
                   const auto covers = [&](const SiteBox& site) {
                     return overlap(box_around(at, size), site.box);
                   };
-                  if (std::none_of(stage.sites.begin(), stage.sites.end(), covers)) places.push_back(at);
+                  if (std::ranges::none_of(stage.sites, covers)) places.push_back(at);
                 }
               }
               places.push_back(mix(from, to, 0.5F));  // a narrow gap: it reaches into the boxes

@@ -78,7 +78,7 @@ Curve way_from_client(const Stage& stage, std::size_t server) {
   const Vec2 to = stage.at[server];
   const auto passes_server = [&](const Curve& curve) {
     const Passing<Vec2> points = curve.points();
-    return std::any_of(stage.at.begin(), stage.at.end(), [&](Vec2 other) {
+    return std::ranges::any_of(stage.at, [&](Vec2 other) {
       for (std::size_t i = 1; i < points.size() && !(other == to); ++i) {
         if (distance_to_segment(other, points[i - 1], points[i]) < stage.radius * kServerReach) return true;
       }
@@ -103,10 +103,9 @@ Curve way_from_client(const Stage& stage, std::size_t server) {
 void stack_client_messages(Stage& stage) {
   if (stage.client.empty()) return;
   for (const ClientMessageView& view : stage.frame.waiting.clients) {
-    const auto stack =
-        std::find_if(stage.stacks.begin(), stage.stacks.end(), [&](const WaitingStack& other) {
-          return other.client != nullptr && is_on_same_way(*other.client, view);
-        });
+    const auto stack = std::ranges::find_if(stage.stacks, [&](const WaitingStack& other) {
+      return other.client != nullptr && is_on_same_way(*other.client, view);
+    });
     if (stack == stage.stacks.end()) {
       const Curve way = way_from_client(stage, stage.index_of(view.server));
       stage.stacks.push_back({view.is_reply ? way.reversed() : way, nullptr, &view});
@@ -201,7 +200,7 @@ void settle_waiting(Stage& stage) {
   const auto is_displaced = [&](const WaitingStack& stack) {
     return !stack.box.empty() && !stage.placer.is_free(stack.box.inset(-1, -1));
   };
-  if (std::any_of(stage.stacks.begin(), stage.stacks.end(), is_displaced)) {
+  if (std::ranges::any_of(stage.stacks, is_displaced)) {
     for (WaitingStack& stack : stage.stacks) {
       if (is_displaced(stack)) stack.label.clear();
     }
@@ -219,7 +218,7 @@ void settle_waiting(Stage& stage) {
 }
 
 const WaitingStack* chosen_client_stack(const Stage& stage) {
-  const auto found = std::find_if(stage.stacks.begin(), stage.stacks.end(), [&](const WaitingStack& stack) {
+  const auto found = std::ranges::find_if(stage.stacks, [&](const WaitingStack& stack) {
     return stack.client != nullptr && stage.kept.client_message == *stack.client;
   });
   const bool is_selected = found != stage.stacks.end() && stage.selection.request_shown &&

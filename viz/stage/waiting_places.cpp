@@ -41,8 +41,7 @@ bool is_on_same_link(const WaitingStack& a, const WaitingStack& b) {
 bool misleads(const Stage& stage, const WaitingStack& stack, const Rect& box) {
   if (!is_choosing(stage)) return false;
   const float nearer = std::min(box.h / 2, distance_to_way(box.center(), stack) - 2);
-  return nearer > 0 &&
-         std::any_of(stage.stacks.begin(), stage.stacks.end(), [&](const WaitingStack& other) {
+  return nearer > 0 && std::ranges::any_of(stage.stacks, [&](const WaitingStack& other) {
            return !is_on_same_link(stack, other) && distance_to_way(box.center(), other) < nearer;
          });
 }
@@ -201,7 +200,7 @@ void place_stacks(Stage& stage, LabelPlacer& placer) {
     for (WaitingStack& stack : stage.stacks) {
       if (lacks_label(stack) && is_choosing(stage)) StackPlacer(stage, room, stack).place_anywhere();
     }
-    return std::count_if(stage.stacks.begin(), stage.stacks.end(), lacks_label);
+    return std::ranges::count_if(stage.stacks, lacks_label);
   };
   // Under load, that would take a quarter of the frame, and the labels change with every step anyway.
   const bool is_loaded = stage.stacks.size() > kCrowd || stage.frame.waiting.messages > 3 * kCrowd;

@@ -28,8 +28,7 @@ std::string shortest(double number) {
 }  // namespace
 
 const CaptureTarget* capture_target_named(std::string_view name) {
-  const auto found = std::find_if(kCaptureTargets.begin(), kCaptureTargets.end(),
-                                  [&](const CaptureTarget& target) { return target.name == name; });
+  const auto found = std::ranges::find(kCaptureTargets, name, &CaptureTarget::name);
   return found == kCaptureTargets.end() ? nullptr : &*found;
 }
 
@@ -83,7 +82,7 @@ base::Status check(const CaptureOptions& capture) {
 
 base::Result<std::int64_t> parse_seconds(const std::string& name, std::string text) {
   const std::string given = base::printable(base::beginning(text, 40));
-  std::replace(text.begin(), text.end(), ',', '.');
+  std::ranges::replace(text, ',', '.');
   text.erase(0, text.find_first_not_of(' '));
   text.erase(text.find_last_not_of(' ') + 1);
   std::int64_t time_us = -1;

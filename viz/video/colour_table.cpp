@@ -42,8 +42,9 @@ void ColourTable::choose() {
     if (cell.count > 0) wanted.push_back({cell.colour, std::pow(static_cast<double>(cell.count), 0.7)});
   }
   while (colours_.size() < std::min(kMost, wanted.size())) {
-    const auto missed = std::max_element(
-        wanted.begin(), wanted.end(),
+    const auto missed = std::ranges::max_element(
+
+        wanted,
         [](const Wanted& a, const Wanted& b) { return a.weight * a.distance < b.weight * b.distance; });
     colours_.push_back(missed->colour);
     for (Wanted& one : wanted)
@@ -55,9 +56,8 @@ std::uint8_t ColourTable::index_of(Rgb colour) {
   Cell& cell = cell_of(colour);
   if (cell.index < 0) {
     const Rgb meant = cell.count > 0 ? cell.colour : colour;
-    const auto nearest = std::min_element(colours_.begin(), colours_.end(), [&](Rgb a, Rgb b) {
-      return colour_distance(a, meant) < colour_distance(b, meant);
-    });
+    const auto nearest = std::ranges::min_element(
+        colours_, [&](Rgb a, Rgb b) { return colour_distance(a, meant) < colour_distance(b, meant); });
     cell.index = static_cast<int>(nearest - colours_.begin());
   }
   return static_cast<std::uint8_t>(cell.index);

@@ -47,9 +47,7 @@ std::vector<T> last_of(const std::vector<T>& all, std::size_t most) {
 
 template <class Trace>
 auto traced(Trace& trace, std::uint64_t id) {
-  const auto at =
-      std::lower_bound(trace.begin(), trace.end(), id,
-                       [](const lab::TracedMessage& one, std::uint64_t wanted) { return one.id < wanted; });
+  const auto at = std::ranges::lower_bound(trace, id, {}, &lab::TracedMessage::id);
   return at == trace.end() || at->id != id ? nullptr : &*at;
 }
 
@@ -107,8 +105,8 @@ void ReplayCursor::seek_line(std::size_t line) {
 void ReplayCursor::seek_time(std::int64_t time_us) {
   time_us = std::clamp<std::int64_t>(time_us, 0,
                                      std::max(end_us(), recording_.time_after(recording_.lines.size())));
-  const auto after = std::partition_point(recording_.lines.begin(), recording_.lines.end(),
-                                          [&](const Line& line) { return line.time_us <= time_us; });
+  const auto after = std::ranges::partition_point(
+      recording_.lines, [&](const Line& line) { return line.time_us <= time_us; });
   seek_line(static_cast<std::size_t>(after - recording_.lines.begin()));
   now_us_ = time_us;
 }
@@ -363,7 +361,7 @@ void ReplayCursor::add_links() {
     }
     auto& island =
         frame_.islands.emplace_back(placed.begin() + static_cast<std::ptrdiff_t>(first), placed.end());
-    std::sort(island.begin(), island.end());
+    std::ranges::sort(island);
   }
   for (MemberView& member : frame_.members)
     member.leads_minority = is_leader(member) && !reached_by(frame_, member).decides();

@@ -105,7 +105,7 @@ void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
     draw_paragraph(sheet, ui.medium(type::kSmall, theme.text), "Likely cause: " + cause + ".");
   for (const auto& [at, note] : room.evidence.lines) {
     const check::Line& line = recording.lines[at];
-    const bool is_fact = std::find(finding.facts.begin(), finding.facts.end(), at) != finding.facts.end();
+    const bool is_fact = std::ranges::contains(finding.facts, at);
     const Pen pen = ui.regular(type::kSmall, is_fact                   ? theme.bad
                                              : at < room.cursor.line() ? theme.text
                                                                        : theme.muted);
@@ -138,8 +138,9 @@ void draw_watch_inspector(const WatchRoom& room, const Rect& area) {
   const Frame& frame = room.asked.frame;
   Selection& selection = room.asked.selection;
   const check::Recording& recording = room.cursor.recording();
-  const auto request = std::find_if(
-      frame.requests.begin(), frame.requests.end(),
+  const auto request = std::ranges::find_if(
+
+      frame.requests,
       [&](const RequestView& view) { return selection.request_shown && view.id == selection.request; });
   draw_scrolled_sheet(room.ui, "inspector", area, [&](Sheet& sheet) {
     if (selection.message != 0 && selection.message <= recording.sent.size()) {

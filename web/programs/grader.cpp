@@ -64,7 +64,7 @@ base::Status grade_into(Json& result, gradebook::Marking marking) {
     auto read = gradebook::read_assignment("The assignment", all.set, all.exercises);
     if (!read) return read.error();
     set = std::move(*read);
-    all.exercises.insert(all.exercises.end(), set->brought.begin(), set->brought.end());
+    all.exercises.append_range(set->brought);
   }
   result["unread"] = found.unread;
   if (found.files.empty())
@@ -80,7 +80,7 @@ base::Status grade_into(Json& result, gradebook::Marking marking) {
   marking.title = book.title;
   auto tables = to_tables(book, roster, marking);
   if (!tables) return tables.error();
-  tables->notes.insert(tables->notes.end(), book.notes.begin(), book.notes.end());
+  tables->notes.append_range(book.notes);
   if (roster == nullptr) tables->notes.emplace_back("Add the roster to get a table that your LMS imports.");
   if (roster != nullptr && roster->table.was_windows_1252)
     tables->notes.push_back(base::text("The roster was read as Windows-1252. ", gradebook::kCheckTheNames));

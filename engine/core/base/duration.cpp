@@ -77,8 +77,7 @@ Result<std::int64_t> parse_duration(std::string_view text) {
     skip(rest, ' ');
     const std::string_view name = take(rest, rest.find_first_of("0123456789., "));
     if ((whole.empty() && fraction.empty()) || name.empty()) return expected(kForm);
-    const auto unit = std::find_if(kUnits.begin(), kUnits.end(),
-                                   [name](const Unit& known) { return known.name == name; });
+    const auto unit = std::ranges::find(kUnits, name, &Unit::name);
     if (unit == kUnits.end()) return expected("one of the units us, ms, s, m and h");
     if (unit->us >= previous_unit_us) return expected(kForm);
     previous_unit_us = unit->us;

@@ -53,8 +53,7 @@ std::string csv_cell(std::string_view text, char separator, bool always_quoted) 
     cell += stays ? std::string(bytes) : c.code == '"' ? "\"\"" : printable(bytes);
     at += bytes.size();
   }
-  const bool needs_quotes =
-      cell.find_first_of(",;\"\n\r\t") != cell.npos || cell.find(separator) != cell.npos;
+  const bool needs_quotes = cell.find_first_of(",;\"\n\r\t") != cell.npos || cell.contains(separator);
   return always_quoted || needs_quotes ? '"' + cell + '"' : cell;
 }
 

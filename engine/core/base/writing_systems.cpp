@@ -48,8 +48,8 @@ constexpr std::u32string_view kNeverFirst =
 
 template <std::size_t kCount>
 const CodeRange* range_of(const std::array<CodeRange, kCount>& ranges, char32_t code) {
-  const auto found = std::find_if(ranges.begin(), ranges.end(),
-                                  [&](const CodeRange& range) { return range.contains(code); });
+  const auto found =
+      std::ranges::find_if(ranges, [&](const CodeRange& range) { return range.contains(code); });
   return found == ranges.end() ? nullptr : &*found;
 }
 
@@ -83,7 +83,7 @@ bool breaks_without_space(std::string_view text, std::size_t offset) {
   const char32_t before = code_before(text, offset);
   const char32_t after = character_at(text, offset).code;
   return before > U' ' && after > U' ' && (is_ideographic(before) || is_ideographic(after)) &&
-         kNeverLast.find(before) == kNeverLast.npos && kNeverFirst.find(after) == kNeverFirst.npos;
+         !kNeverLast.contains(before) && !kNeverFirst.contains(after);
 }
 
 std::string_view complex_script(char32_t code) {

@@ -66,7 +66,7 @@ raft::EntryId last_of_log(const raft::RawNode& node) {
 
 std::set<NodeId> voters_of(const raft::ConfState& configuration) {
   std::set<NodeId> voters(configuration.voters.begin(), configuration.voters.end());
-  voters.insert(configuration.voters_outgoing.begin(), configuration.voters_outgoing.end());
+  voters.insert_range(configuration.voters_outgoing);
   return voters;
 }
 
@@ -74,7 +74,7 @@ std::set<NodeId> voters_of(const raft::ConfState& configuration) {
 template <class Counts>
 bool meets_every_majority(const std::vector<NodeId>& voters, const Counts& counts) {
   return !voters.empty() &&
-         2 * static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), counts)) >= voters.size();
+         2 * static_cast<std::size_t>(std::ranges::count_if(voters, counts)) >= voters.size();
 }
 
 // The same for the node's configuration, and for each later one in its log, in which others may have gone on.
@@ -242,8 +242,8 @@ base::Result<raft::Refusal> Admission::step(const raft::Message& message, const 
       break;
     }
     case Note::Kind::PollReply: {
-      const auto poll = std::find_if(polls_.begin(), polls_.end(),
-                                     [&](const auto& open) { return open.second.token == note->token; });
+      const auto poll =
+          std::ranges::find_if(polls_, [&](const auto& open) { return open.second.token == note->token; });
       if (poll == polls_.end()) break;
       poll->second.replies[message.from] = note->position;
       welcome_if_safe(poll->first, host);
@@ -330,9 +330,8 @@ base::Status Admission::found_if_agreed(const Host& host) {
   }
   AdmissionFile proposed = with_origin(file_, origin_of(number_, hasher));
   founders_[id_].origin = proposed.origin;
-  proposed.is_admitted = std::all_of(founders_.begin(), founders_.end(), [&](const auto& founder) {
-    return founder.second.origin == proposed.origin;
-  });
+  proposed.is_admitted = std::ranges::all_of(
+      founders_, [&](const auto& founder) { return founder.second.origin == proposed.origin; });
   const bool is_news = proposed.origin != file_.origin;
   if (!is_news && !proposed.is_admitted) return {};
   // The proposal is durable before it leaves, so that the others' agreement still counts after a restart.
@@ -353,8 +352,8 @@ base::Status Admission::follow_founders(const raft::Message& message, const Host
                          ((message.cluster ^ number_) & kNumberBits) == 0;
   if (!is_founding() && !gives_way) return {};
   const std::vector<std::uint64_t>& earlier = file_.earlier_origins;
-  const bool has_proposed = message.cluster == file_.origin ||
-                            std::find(earlier.begin(), earlier.end(), message.cluster) != earlier.end();
+  const bool has_proposed =
+      message.cluster == file_.origin || std::ranges::contains(earlier, message.cluster);
   if (!has_proposed && !is_admitted()) return {};
   AdmissionFile next = has_proposed ? with_origin(file_, message.cluster) : file_;
   next.is_admitted = has_proposed;
@@ -390,7 +389,7 @@ void Admission::poll_voters(NodeId newcomer, std::uint64_t token, const Host& ho
   if (!polls_.contains(newcomer)) return;
   const raft::ConfState members = host.node.conf_state();
   std::set<NodeId> asked = voters_of(members);
-  asked.insert(members.learners.begin(), members.learners.end());  // a pending change may promote them
+  asked.insert_range(members.learners);  // a pending change may promote them
   for (const NodeId peer : asked) {
     if (peer != id_ && peer != newcomer) send(peer, {Note::Kind::Poll, token});
   }

@@ -51,8 +51,7 @@ base::Result<std::optional<AdmissionFile>> decode_admission(std::string_view byt
 base::Result<std::optional<AdmissionFile>> AdmissionFile::load(storage::Disk& disk) {
   const auto names = disk.list();
   if (!names) return names.error();
-  if (!std::binary_search(names->begin(), names->end(), kAdmissionFileName))
-    return std::optional<AdmissionFile>();
+  if (!std::ranges::binary_search(*names, kAdmissionFileName)) return std::optional<AdmissionFile>();
   const auto file = disk.open(kAdmissionFileName, false);
   if (!file) return file.error();
   std::string bytes(kMaxAdmissionBytes, '\0');

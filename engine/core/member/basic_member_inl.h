@@ -472,8 +472,8 @@ template <StateMachine M>
 void BasicMember<M>::take_addresses(const std::vector<raft::Address>& news,
                                     const raft::ConfState& configuration) {
   for (const raft::Address& address : news) {
-    const auto at = std::lower_bound(addresses_.begin(), addresses_.end(), address,
-                                     [](const auto& a, const auto& b) { return a.node < b.node; });
+    const auto at = std::ranges::lower_bound(addresses_, address,
+                                             [](const auto& a, const auto& b) { return a.node < b.node; });
     if (at != addresses_.end() && at->node == address.node) {
       at->text = address.text;
     } else {
@@ -564,7 +564,7 @@ void BasicMember<M>::fail(const base::Error& why) {
 template <StateMachine M>
 void BasicMember<M>::handle(raft::Ready& ready, Output& output) {
   if (options_.tell_entries) {
-    output.appended.insert(output.appended.end(), ready.entries.begin(), ready.entries.end());
+    output.appended.append_range(ready.entries);
   }
   for (raft::Message& message : ready.messages) {
     if (message.to == raft::kAppendThread) {

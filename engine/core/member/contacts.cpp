@@ -22,8 +22,7 @@ void Contacts::tick() {
 }
 
 bool Contacts::is_silent(NodeId peer) const {
-  return std::none_of(heard_at_.begin(), heard_at_.end(),
-                      [&](const auto& heard) { return heard.first == peer; });
+  return std::ranges::none_of(heard_at_, [&](const auto& heard) { return heard.first == peer; });
 }
 
 std::string Contacts::explain_wait(const raft::RawNode& node) const {

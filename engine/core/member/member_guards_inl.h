@@ -173,8 +173,7 @@ raft::Refusal BasicMember<M>::propose_conf_change(const raft::ConfChange& change
 template <StateMachine M>
 std::optional<raft::Refusal> BasicMember<M>::screen_proposal(const raft::Message& message) {
   const auto is_change = [](const raft::Entry& entry) { return entry.type != raft::EntryType::Normal; };
-  if (std::none_of(message.entries.begin(), message.entries.end(), is_change) || !guards_changes())
-    return std::nullopt;
+  if (std::ranges::none_of(message.entries, is_change) || !guards_changes()) return std::nullopt;
   const auto change = raft::decode_conf_change(message.entries.front().data, message.entries.front().type);
   if (message.entries.size() > 1 || !change) return refuse(message, raft::Refusal::Malformed);
   const bool is_outdated = !message.epoch.is_zero() && message.epoch < node_->epoch();

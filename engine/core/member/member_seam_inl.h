@@ -23,7 +23,7 @@ inline storage::Save BasicMember<M>::what_to_save(raft::Message& work, bool must
   save.must_sync = must_sync || work.snapshot != nullptr;
   if (config_.bugs.contains(raft::Bug::VoteNotPersisted)) {
     const raft::NodeId vote = std::exchange(save.hard_state.vote, raft::kNone);
-    if (vote != raft::kNone && std::any_of(work.responses.begin(), work.responses.end(), grants_vote))
+    if (vote != raft::kNone && std::ranges::any_of(work.responses, grants_vote))
       report({.bug = raft::Bug::VoteNotPersisted, .other = vote, .seen_term = save.hard_state.term});
   }
   if (config_.bugs.contains(raft::Bug::AckBeforeSync)) reply_before_sync(save, work);

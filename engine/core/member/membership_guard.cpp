@@ -11,8 +11,7 @@ using raft::Refusal;
 namespace {
 
 bool names(const raft::ConfChange& change, NodeId id) {
-  return std::any_of(change.changes.begin(), change.changes.end(),
-                     [&](const raft::ConfChangeSingle& one) { return one.node == id; });
+  return std::ranges::contains(change.changes, id, &raft::ConfChangeSingle::node);
 }
 
 // Such a change would leave the member in place, so the leader would go on counting on its earlier disk.
@@ -74,8 +73,7 @@ Refusal MembershipGuard::propose(const raft::ConfChange& change, raft::RawNode& 
   }
   const std::vector<NodeId> before = leader.conf_state().voters;
   const std::vector<NodeId> after = voters_after(change, before);
-  const bool changes_voters =
-      !std::is_permutation(before.begin(), before.end(), after.begin(), after.end());
+  const bool changes_voters = !std::ranges::is_permutation(before, after);
   const Refusal refusal =
       changes_voters ? check_running(change, leader, contacts) : leader.propose_conf_change(change);
   if (refusal != Refusal::None) return refusal;
@@ -99,8 +97,7 @@ bool MembershipGuard::lets_pass(const Held& held, const raft::ConfChange& next, 
                                 const Contacts& contacts) {
   const std::vector<NodeId> awaited = awaited_by(held, leader);
   return next != held.change && contacts.is_long_ago(held.since) &&
-         std::any_of(awaited.begin(), awaited.end(),
-                     [&](NodeId id) { return contacts.is_silent(id) || names(next, id); });
+         std::ranges::any_of(awaited, [&](NodeId id) { return contacts.is_silent(id) || names(next, id); });
 }
 
 std::vector<NodeId> MembershipGuard::awaited_by(const Held& held, const raft::RawNode& leader) {
@@ -110,7 +107,7 @@ std::vector<NodeId> MembershipGuard::awaited_by(const Held& held, const raft::Ra
   };
   std::vector<NodeId> awaited = new_voters_of(held.change, leader);
   const bool waits_for_replies =
-      !std::all_of(awaited.begin(), awaited.end(), [&](NodeId id) { return has_replied(leader, id); });
+      !std::ranges::all_of(awaited, [&](NodeId id) { return has_replied(leader, id); });
   std::erase_if(awaited,
                 [&](NodeId id) { return waits_for_replies ? has_replied(leader, id) : has_probe(id); });
   if (!awaited.empty()) return awaited;
@@ -142,9 +139,8 @@ std::optional<Refusal> MembershipGuard::step(Held& held, raft::RawNode& node, co
   if (awaited_by(held, node).empty()) return node.propose_conf_change(held.change);
   // The probe follows the replies, so that it is beyond each new voter's vote floor (admission.h).
   const std::vector<NodeId> added = new_voters_of(held.change, node);
-  const bool may_probe = held.probe.is_zero() && std::all_of(added.begin(), added.end(), [&](NodeId id) {
-                           return has_replied(node, id);
-                         });
+  const bool may_probe =
+      held.probe.is_zero() && std::ranges::all_of(added, [&](NodeId id) { return has_replied(node, id); });
   if (may_probe && node.propose(base::Bytes()) == Refusal::None) held.probe = node.last_index();
   return std::nullopt;
 }

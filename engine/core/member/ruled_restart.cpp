@@ -65,8 +65,7 @@ base::Result<std::vector<raft::Ruling>> restart_as_ruled(const raft::RuleHook& h
   const bool keeps_vote =
       state.vote != raft::kNone &&
       ask(Condition::KeepsVote, 1, 0, 1, {signed_value(state.vote), signed_value(id)}) != 0;
-  if (std::none_of(rulings.begin(), rulings.end(), [](const raft::Ruling& one) { return one.differs(); }))
-    return rulings;
+  if (std::ranges::none_of(rulings, &raft::Ruling::differs)) return rulings;
 
   storage::Save save;
   save.hard_state = {term, keeps_vote && !term.is_zero() ? state.vote : raft::kNone,

@@ -57,8 +57,7 @@ base::Result<storage::DurableStorage> open_or_create_log(const raft::Config& con
   if (!earlier) return earlier.error();
   const auto names = disk.list();
   if (!names) return names.error();
-  if ((*earlier && (*earlier)->is_admitted) ||
-      std::binary_search(names->begin(), names->end(), storage::kVoteFileName))
+  if ((*earlier && (*earlier)->is_admitted) || std::ranges::binary_search(*names, storage::kVoteFileName))
     return refuse("expected an empty disk at its first start, got the files of a member whose log is lost");
   // First, because a log without this file counts as admitted.
   if (auto status = Admission::create(disk, *options.first, founds); !status) return status.error();

@@ -89,7 +89,7 @@ Refusal Core::propose_as_message(std::span<base::Bytes> payloads) {
   std::vector<Entry> entries(payloads.size());
   for (std::size_t i = 0; i < payloads.size(); ++i) entries[i].data = payloads[i];
   const Refusal refusal = step({.type = MessageType::MsgProp, .from = id(), .entries = std::move(entries)});
-  if (refusal == Refusal::None) std::fill(payloads.begin(), payloads.end(), base::Bytes());
+  if (refusal == Refusal::None) std::ranges::fill(payloads, base::Bytes());
   return refusal;
 }
 

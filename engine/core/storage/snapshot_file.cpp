@@ -32,7 +32,7 @@ base::Result<TemporaryFile> create_temporary(Disk& disk, const std::string& name
   if (!names) return names.error();
   while (true) {
     std::string temporary = name + std::string(kTemporarySuffix);
-    for (std::size_t number = 2; std::binary_search(names->begin(), names->end(), temporary); ++number)
+    for (std::size_t number = 2; std::ranges::binary_search(*names, temporary); ++number)
       temporary = name + '.' + std::to_string(number) + std::string(kTemporarySuffix);
     const auto file = disk.create(temporary);
     if (file) return TemporaryFile{*file, std::move(temporary)};

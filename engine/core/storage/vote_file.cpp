@@ -66,7 +66,7 @@ base::Result<std::optional<VoteRecord>> decode_vote(std::span<const std::uint8_t
 base::Result<FoundVotes> VoteFile::read(Disk& disk, const std::vector<std::string>& names,
                                         const Identity& identity) {
   FoundVotes found;
-  if (!std::binary_search(names.begin(), names.end(), kVoteFileName)) return found;
+  if (!std::ranges::binary_search(names, kVoteFileName)) return found;
   const auto file = disk.open(kVoteFileName, false);
   if (!file) return file.error();
   base::Status status;

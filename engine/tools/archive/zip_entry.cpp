@@ -46,7 +46,7 @@ void set_path(ZipEntry& entry, std::string_view name) {
       base::append_utf8(entry.path, byte < 128 ? byte : kCodePage[byte - 128U]);
     }
   }
-  std::replace(entry.path.begin(), entry.path.end(), '\\', '/');  // written by some programs on Windows
+  std::ranges::replace(entry.path, '\\', '/');  // written by some programs on Windows
 }
 
 // The field contains, in this order, only the numbers that did not fit.

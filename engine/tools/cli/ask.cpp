@@ -71,7 +71,7 @@ void use_linked_settings(const std::string& link, TableAnswers& answers) {
 
 base::Status set_current_terms(const std::string& text, tables::Table& table) {
   std::string spaced = text;
-  std::replace_if(spaced.begin(), spaced.end(), [](char c) { return c == ',' || c == ';'; }, ' ');
+  std::ranges::replace_if(spaced, [](char c) { return c == ',' || c == ';'; }, ' ');
   const std::vector<std::string> words = base::words_in(spaced);
   if (words.size() != table.rows.size())
     return wrong_for_ask("--terms", base::text("one term or _ for each of ", table.rows.size(), " servers"),
@@ -142,7 +142,7 @@ base::Result<TableAnswers> answers_to(const AskRequest& request) {
   std::vector<std::string> names;
   names.reserve(table.rows.size());
   for (std::size_t row = 0; row < table.rows.size(); ++row) names.push_back(table.name(row));
-  auto leader = std::find(names.begin(), names.end(), request.leader);
+  auto leader = std::ranges::find(names, request.leader);
   if (!request.leader.empty() && leader == names.end())
     return wrong_for_ask("--leader", base::listed(names, "or"), request.leader);
   // A link may name the leader's row and the dialect.
@@ -280,8 +280,7 @@ std::string assumed_lines(const TableAnswers& answers) {
 
 void print_asked_elections(const TableAnswers& answers, std::ostream& out) {
   const std::vector<std::size_t> winners = winning_rows(answers);
-  const bool is_certain = std::all_of(answers.elections.begin(), answers.elections.end(),
-                                      [](const tables::Candidacy& one) { return one.certain; });
+  const bool is_certain = std::ranges::all_of(answers.elections, &tables::Candidacy::certain);
   out << "\nWho can be elected? " << (winners.empty() ? "Nobody" : answers.table.names(winners))
       << (is_certain ? "" : " for certain") << ".\n"
       << assumed_lines(answers);

@@ -35,7 +35,7 @@ std::optional<std::int64_t> cpu_quota(const std::string& root) {
   for (std::string id, controllers, path; std::getline(cgroups, id, ':') &&
                                           std::getline(cgroups, controllers, ':') &&
                                           std::getline(cgroups, path);) {
-    if (!controllers.empty() && ("," + controllers + ",").find(",cpu,") == std::string::npos) continue;
+    if (!controllers.empty() && !("," + controllers + ",").contains(",cpu,")) continue;
     const fs::path mount = fs::path(root) / "sys/fs/cgroup" / (controllers.empty() ? "" : "cpu");
     // A container may have its own cgroup at the top of the mount, so that the rest of the path does not exist.
     for (fs::path cgroup = fs::path(path).relative_path();; cgroup = cgroup.parent_path()) {

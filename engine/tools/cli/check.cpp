@@ -50,7 +50,7 @@ class Checking {
     if (plan_.profile.name == nullptr)
       plan_.profile = *check::profile_named(plan_.real_time ? "network" : "storm");
     scope_ = scope_of(request_, stage_, plan_);
-    skipped_.insert(skipped_.end(), scope_.skipped.begin(), scope_.skipped.end());
+    skipped_.append_range(scope_.skipped);
     return conclude(play_scope());
   }
 
@@ -237,7 +237,7 @@ class Checking {
             progress.show(base::text(grouped(passed), " of ", grouped(count), " runs have passed"));
         });
     for (const std::string& remark : searched.remarks) {
-      if (std::count(remarks_.begin(), remarks_.end(), remark) == 0) remarks_.push_back(remark);
+      if (!std::ranges::contains(remarks_, remark)) remarks_.push_back(remark);
     }
     searched_.passed += searched.passed;
     searched_.played_us += searched.played_us;

@@ -42,7 +42,7 @@ std::vector<check::Stage> stages_within(const check::Profile& profile, bool is_l
 CheckScope scope_of(const CheckRequest& request, const std::optional<check::Stage>& stage,
                     const check::RandomRunPlan& plan) {
   CheckScope scope;
-  scope.directed.assign(check::stages().begin(), check::stages().end());
+  scope.directed.assign_range(check::stages());
   scope.has_stage_rules = stage || request.has_lab();
   const auto keep_stages = [&](const std::vector<check::Stage>& kept, const std::string& why) {
     narrow_scope(scope, kept, "stages", "all runs", why);

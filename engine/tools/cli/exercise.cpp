@@ -49,8 +49,8 @@ int check_chapter(const std::string& file, const std::string& text, std::ostream
   for (const std::string& what : classroom::warnings_of(*chapter))
     out << "  warning: " << base::printable(what) << '\n';
   for (const std::string& what : wrong) out << "  " << base::printable(what) << '\n';
-  const auto runs = std::count_if(chapter->answers.begin(), chapter->answers.end(),
-                                  [](const lab::Answer& answer) { return answer.run.has_value(); });
+  const auto runs = std::ranges::count_if(chapter->answers,
+                                          [](const lab::Answer& answer) { return answer.run.has_value(); });
   out << (wrong.empty() ? "ok" : "FAILED") << ' ' << base::printable(chapter->name) << "  "
       << chapter->answers.size() << (chapter->answers.size() == 1 ? " question, " : " questions, ") << runs
       << " with steps: " << base::printable(chapter->title) << '\n';

@@ -140,8 +140,7 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
     return !file.empty() && is_same_file(path, file);
   };
   for (const std::string& file : {request.out, request.results}) {
-    const auto path =
-        std::find_if(paths.begin(), paths.end(), [&](const std::string& one) { return is_of(one, file); });
+    const auto path = std::ranges::find_if(paths, [&](const std::string& one) { return is_of(one, file); });
     if (path == paths.end()) continue;
     const auto text = json::read_given_file(*path);
     if (text && classroom::read_submission(*path, *text))
@@ -156,9 +155,9 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
       own.push_back(output::backup_name(table, number));
   }
   const auto is_own = [&](const std::string& path) {
-    return std::any_of(own.begin(), own.end(), [&](const std::string& file) { return is_of(path, file); });
+    return std::ranges::any_of(own, [&](const std::string& file) { return is_of(path, file); });
   };
-  paths.erase(std::remove_if(paths.begin(), paths.end(), is_own), paths.end());
+  std::erase_if(paths, is_own);
   return {};
 }
 
@@ -269,7 +268,7 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
     auto given = link ? gradebook::read_assignment(link->file, link->bytes, *more) : link.error();
     if (!given) return fail(given.error());
     set = std::move(*given);
-    more->insert(more->end(), set->brought.begin(), set->brought.end());
+    more->append_range(set->brought);
   }
 
   const SubmissionFiles read = read_submission_files(*paths);
@@ -313,8 +312,8 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
   if (!target.is_printed) out << students_told(book) << class_told(book, *more, roster);
   tell_refused(book, roster != nullptr, !target.is_printed, err);
   for (const std::string& why : book.unread) err << base::printable(why) << '\n';
-  const bool refused = std::any_of(book.grades.begin(), book.grades.end(),
-                                   [](const gradebook::Grade& grade) { return !grade.refused.empty(); });
+  const bool refused = std::ranges::any_of(
+      book.grades, [](const gradebook::Grade& grade) { return !grade.refused.empty(); });
   return refused || !book.unread.empty() ? 1 : 0;
 }
 

@@ -189,7 +189,7 @@ base::Result<std::vector<ProgramFiles>> programs_to_grade(const GradeRequest& re
   for (const std::string& path : request.paths) {
     const auto found = programs_in(path, scratch);
     if (!found) return found.error();
-    all.insert(all.end(), found->begin(), found->end());
+    all.append_range(*found);
   }
   return all;
 }
@@ -206,7 +206,7 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
   for (const std::string& name : grading.stages) {
     const auto stage = check::stage_named(name);
     if (!stage) return fail(stage.error());
-    if (std::count(grading.stages.begin(), grading.stages.end(), name) > 1)
+    if (std::ranges::count(grading.stages, name) > 1)
       return fail({"--stage: " + name + " is given twice, and would count twice"});
     stages.push_back(*stage);
   }
@@ -218,7 +218,7 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
       return fail(copied.error());
     if (request.paths.empty()) return 0;
   }
-  if (stages.empty()) stages.assign(check::default_stages().begin(), check::default_stages().end());
+  if (stages.empty()) stages.assign_range(check::default_stages());
   const auto scratch = check::Scratch::make();
   if (!scratch) return fail(scratch.error());
   const auto programs = programs_to_grade(request, **scratch);

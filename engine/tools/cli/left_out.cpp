@@ -47,7 +47,7 @@ void mark_left_out(CLI::App& program) {
 }
 
 std::optional<std::string> refuse_left_out(const std::vector<std::string>& words) {
-  const auto end = std::find(words.begin(), words.end(), "--");
+  const auto end = std::ranges::find(words, "--");
   const auto has = [&](std::string_view option) {
     return std::any_of(words.begin(), end,
                        [&](std::string_view word) { return word.substr(0, word.find('=')) == option; });

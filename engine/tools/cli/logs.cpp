@@ -155,7 +155,7 @@ base::Status write_files(const logs::Account& account, const LogsRequest& reques
   output::Files files;
   for (const auto& content : contents) {
     const auto is_it = [&](const std::string& log) { return is_same_file(log, content.first); };
-    if (std::any_of(request.paths.begin(), request.paths.end(), is_it))
+    if (std::ranges::any_of(request.paths, is_it))
       return base::Error{base::printable(content.first) +
                          " is one of the logs and would be overwritten; choose another file"};
     const bool is_named = content.first == request.report || content.first == request.reproduce;
@@ -258,7 +258,7 @@ std::optional<classroom::Content> own_content(const LogsRequest& request, bool i
   // A program's recording has lines that look like errors. Real logs may have one of our fields, or mention a link.
   if (content->kind != classroom::ContentKind::ProgramRecording) {
     const std::string_view text = base::trimmed(content->bytes);
-    if (!is_empty || text.find("}\n{") != text.npos || (!content->link.empty() && content->link != text))
+    if (!is_empty || text.contains("}\n{") || (!content->link.empty() && content->link != text))
       return std::nullopt;
   }
   return std::move(*content);
@@ -270,7 +270,7 @@ int read_logs(const LogsRequest& request, std::ostream& out, std::ostream& err) 
   std::optional<logs::Dialect> only;
   if (!request.format.empty()) {
     const auto names = formats();
-    const auto found = std::find(names.begin(), names.end(), request.format);
+    const auto found = std::ranges::find(names, request.format);
     if (found == names.end()) {
       err << "logs: unknown format \"" << request.format << '"' << json::did_you_mean(request.format, names)
           << "; known: " << base::listed(names) << '\n';
@@ -286,8 +286,7 @@ int read_logs(const LogsRequest& request, std::ostream& out, std::ostream& err) 
   const bool needs_events = request.events || read.otherwise != logs::Dialect::Unknown;
   // For --exit-code, the quiet log of a known product was read, and shows no trouble.
   const auto is_known = [](const logs::Process& process) { return process.product != 0; };
-  const bool is_quiet =
-      request.exit_code && std::any_of(read.processes.begin(), read.processes.end(), is_known);
+  const bool is_quiet = request.exit_code && std::ranges::any_of(read.processes, is_known);
   const bool is_empty = needs_events ? read.events.empty() : !read.has_content() && !is_quiet;
   if (const auto own = read.events.empty() ? own_content(request, is_empty) : std::nullopt) {
     err << "logs: " << own->instead_of("the logs of a real cluster").message << '\n';

@@ -25,9 +25,7 @@ namespace {
 bool is_format_name(const std::string& word) { return word == "svg" || word == "csv" || word == "json"; }
 
 base::Status check_targets(const MeasureRequest& request) {
-  if (std::count_if(request.out.begin(), request.out.end(), is_format_name) +
-          (request.options.json ? 1 : 0) >
-      1)
+  if (std::ranges::count_if(request.out, is_format_name) + (request.options.json ? 1 : 0) > 1)
     return base::Error{"--out: expected one format on standard output, got several"};
   std::vector<std::string> inputs = request.merge;
   inputs.push_back(request.scenario);
@@ -41,7 +39,7 @@ base::Status check_targets(const MeasureRequest& request) {
     const auto is_target = [&](const std::string& input) {
       return !input.empty() && is_same_file(input, target);
     };
-    if (target == request.save || std::any_of(inputs.begin(), inputs.end(), is_target))
+    if (target == request.save || std::ranges::any_of(inputs, is_target))
       return base::Error{"--out: expected a file that this command does not read or save" + got};
   }
   if (request.save.empty() || request.scenario.empty() || !is_same_file(request.scenario, request.save))
@@ -61,7 +59,7 @@ base::Result<std::size_t> choose_view(const MeasureRequest& request, measure::Pl
   for (const measure::Metric& metric : plan.metrics()) known.emplace_back(metric.key);
   if (known.empty())
     return base::Error{"--metric has no effect on tolerance, which is exact and plays no runs"};
-  const auto found = std::find(known.begin(), known.end(), request.metric);
+  const auto found = std::ranges::find(known, request.metric);
   if (found != known.end()) return static_cast<std::size_t>(found - known.begin());
   return base::Error{base::text("--metric: expected ", base::listed(known, "or"), ", got \"",
                                 base::printable(request.metric), '"',
@@ -78,7 +76,7 @@ base::Result<int> report_results(const MeasureRequest& request, const Measured& 
     return format == "csv" ? measure::to_csv(plan, measured.results, measured.seeds)
                            : to_json(measured, as_shard) + '\n';
   };
-  const auto printed = std::find_if(request.out.begin(), request.out.end(), is_format_name);
+  const auto printed = std::ranges::find_if(request.out, is_format_name);
   if (request.options.json || printed != request.out.end()) {
     out << in_format(request.options.json ? "json" : *printed);
     if (measured.is_interrupted()) err << "measure: " << kInterruptedNote << '\n';

@@ -24,7 +24,7 @@ using measure::Experiment;
 
 bool is_built_in(const std::string& name) {
   const std::vector<std::string> all = measure::built_in_experiments();
-  return std::find(all.begin(), all.end(), name) != all.end();
+  return std::ranges::contains(all, name);
 }
 
 // Whether more than the runs differs, so that a description may have become false.
@@ -54,7 +54,7 @@ base::Result<Experiment> experiment_named(const std::string& word) {
       base::text("expected a question (", base::listed(known, "or"), "), a built-in experiment (",
                  base::listed(built_in, "or"), "), a file or a link, got ");
   if (word.empty()) return base::Error{expected + "none"};
-  known.insert(known.end(), built_in.begin(), built_in.end());
+  known.append_range(built_in);
   return base::Error{base::text(expected, '"', base::printable(base::beginning(word, 60)), '"',
                                 json::did_you_mean(word, known))};
 }
@@ -68,7 +68,7 @@ base::Status refuse_idle_options(const MeasureRequest& request, const Experiment
       {"of", !request.of.empty()},       {"via", !request.via.empty()}};
   for (const auto& [field, is_given] : fields) {
     std::string option = field;
-    std::replace(option.begin(), option.end(), '_', '-');
+    std::ranges::replace(option, '_', '-');
     if (is_given && measure::is_run_option(field) && varies_option(experiment, field))
       return base::Error{base::text("--", option, " has no effect, because every variant overrides it")};
     if (!is_given || measure::takes_field(question, field)) continue;
@@ -134,7 +134,7 @@ base::Status set_runs(const MeasureRequest& request, Experiment& experiment) {
 void add_implied_settings(const MeasureRequest& request, const Experiment& experiment,
                           lab::GivenSettings& settings) {
   const auto sets = [&](const std::vector<std::string>& lines, std::string_view name) {
-    return std::find_if(lines.begin(), lines.end(), [&](const std::string& line) {
+    return std::ranges::find_if(lines, [&](const std::string& line) {
       const auto change = lab::parse_setting_change(line, experiment.scenario.cluster);
       return change && change->name == name;
     });
@@ -154,7 +154,7 @@ void add_implied_settings(const MeasureRequest& request, const Experiment& exper
     return;
   std::string names = request.sites;
   std::erase(names, ' ');  // "Sao Paulo" is one site
-  std::replace(names.begin(), names.end(), ',', ' ');
+  std::ranges::replace(names, ',', ' ');
   all.push_back(base::text("members=", base::words_in(names).size()));
 }
 
@@ -178,8 +178,7 @@ base::Status set_cluster(const MeasureRequest& request, Experiment& experiment,
   if (!request.sites.empty()) settings.assignments.push_back("sites=" + request.sites);
   const auto given = lab::changes_of(settings, before);
   if (!given) return given.error();
-  if (std::any_of(given->begin(), given->end(),
-                  [](const lab::SettingChange& one) { return one.name == "seed"; }))
+  if (std::ranges::contains(*given, "seed", &lab::SettingChange::name))
     return base::Error{"--set seed has no effect, because each run has its own seed; use --seed"};
   add_implied_settings(request, experiment, settings);
   auto changed = lab::with_given_settings(experiment.scenario, settings);
@@ -190,8 +189,7 @@ base::Status set_cluster(const MeasureRequest& request, Experiment& experiment,
   if (!changed) return changed.error();
   experiment.scenario = std::move(changed->scenario);
   // The plan warns of side effects, and of unwise settings variant by variant.
-  if (plays_actions)
-    warnings.insert(warnings.end(), changed->action_warnings.begin(), changed->action_warnings.end());
+  if (plays_actions) warnings.append_range(changed->action_warnings);
   if (auto status = measure::keep_given_settings(before, *given, experiment); !status) return status;
   return request.sweeps.empty() ? base::Status() : measure::check_new_variants(experiment);
 }
@@ -212,7 +210,7 @@ base::Result<measure::Plan> read_experiment_plan(const MeasureRequest& request, 
     experiment->description.clear();
   auto plan = measure::plan_of(std::move(*experiment));
   if (!plan) return plan;
-  warnings.insert(warnings.end(), plan->warnings.begin(), plan->warnings.end());
+  warnings.append_range(plan->warnings);
   for (const std::string& warning : warnings) err << "warning: " << base::printable(warning) << '\n';
   err.flush();
   return plan;

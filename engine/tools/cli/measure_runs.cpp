@@ -45,7 +45,7 @@ struct ShardsOfExperiment : hunt::Shards {
 
   base::Status join(const ShardsOfExperiment& other) {
     base::Status status = add_shards(other, "experiment");
-    if (status) samples.insert(other.samples.begin(), other.samples.end());
+    if (status) samples.insert_range(other.samples);
     return status;
   }
 };
@@ -67,7 +67,7 @@ std::string cut_samples(std::string& json) {
 }
 
 bool unpack_samples(std::string_view text, ShardsOfExperiment& into) {
-  if (std::count(text.begin(), text.end(), kShardSeparator) + 1 != std::ssize(into.shards)) return false;
+  if (std::ranges::count(text, kShardSeparator) + 1 != std::ssize(into.shards)) return false;
   for (const std::uint64_t shard : into.shards) {
     const std::string_view own = text.substr(0, text.find(kShardSeparator));
     text.remove_prefix(std::min(own.size() + 1, text.size()));

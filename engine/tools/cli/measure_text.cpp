@@ -89,8 +89,7 @@ void print_figures(const measure::Plan& plan, const Summaries& summaries, std::o
       values.push_back("INCOMPLETE in " + base::counted(undone, "run"));
     if (metric == 0U) values.push_back(its.note);
     lines.push_back(std::move(values));
-    if (!its.detail.empty() ||
-        std::count(intervals.begin(), intervals.end(), "") + 1 < std::ssize(intervals))
+    if (!its.detail.empty() || std::ranges::count(intervals, "") + 1 < std::ssize(intervals))
       lines.push_back(std::move(intervals));
   }
   const std::size_t first_text = lines.front().size();
@@ -106,7 +105,7 @@ std::vector<std::string> bars_of(const Measured& measured, const measure::Chart&
   std::vector<std::uint64_t> counts(bin_of(chart.last_place()) + 1);
   for (std::uint64_t run = 0; run < measured.results.runs(); ++run)
     ++counts[bin_of(chart.axis.place_of(measured.results.at(row, run).values[metric]))];
-  const std::uint64_t most = *std::max_element(counts.begin(), counts.end());
+  const std::uint64_t most = *std::ranges::max_element(counts);
   std::vector<std::string> lines;
   for (std::uint64_t level = height; level-- > 0;) {
     std::string& line = lines.emplace_back();
@@ -149,7 +148,7 @@ void print_histogram(const Measured& measured, const Summaries& summaries, std::
     for (std::string& bars : bars_of(measured, chart, row, metric, height))
       lines.push_back({"", std::move(bars)});
     const auto has_this_label = [&](const measure::Row& other) { return other.label == its.label; };
-    const bool is_ambiguous = std::count_if(plan.rows.begin(), plan.rows.end(), has_this_label) > 1;
+    const bool is_ambiguous = std::ranges::count_if(plan.rows, has_this_label) > 1;
     lines.back().front() = is_ambiguous ? its.label + ", " + its.detail : its.label;
   }
   const auto [line, labels] = axis_lines(chart);

@@ -150,7 +150,7 @@ base::Status check_output_folder(const std::string& path) {
 
 base::Status check_output(const OutputOption& row, const CommandLine& line, const std::string& path) {
   const std::vector<std::string> printed = base::words_in(row.printed);
-  if (std::count(printed.begin(), printed.end(), path) > 0) return {};
+  if (std::ranges::contains(printed, path)) return {};
   if (row.kind == OutputKind::Folder) return check_output_folder(path);
   const std::string got = ", got \"" + base::printable(path) + "\"";
   if (row.kind == OutputKind::FileWithTwin && (path == "-" || output::is_stream(path)))
@@ -173,11 +173,11 @@ base::Status check_values(const CLI::App& command) {
   for (const CLI::Option* option : command.get_options()) {
     const std::vector<std::string>& values = option->results();
     if (option->get_expected_min() > 0 && option->get_name() != "--title" &&
-        std::count(values.begin(), values.end(), "") > 0)
+        std::ranges::contains(values, ""))
       return base::Error{option->get_name() + ": expected a value, got an empty string"};
-    if (std::count(one_word.begin(), one_word.end(), option->get_name()) == 0) continue;
+    if (!std::ranges::contains(one_word, option->get_name())) continue;
     for (const std::string& value : values) {
-      if (value.find('\n') != value.npos)
+      if (value.contains('\n'))
         return base::Error{option->get_name() + ": expected one line, got \"" + base::printable(value) +
                            "\""};
     }

@@ -67,8 +67,7 @@ check::FileAccess program_access(const std::vector<std::string>& toolchains,
     const auto has = [&](const char* mark) { return fs::exists(top / mark, error); };
     const std::string real = (fs::canonical(top, error) / "").string();
     const auto is_inside = [&](const std::string& hidden) { return (hidden + "/").starts_with(real); };
-    if (std::any_of(kToolchainMarks.begin(), kToolchainMarks.end(), has) &&
-        std::none_of(access.hidden.begin(), access.hidden.end(), is_inside))
+    if (std::ranges::any_of(kToolchainMarks, has) && std::ranges::none_of(access.hidden, is_inside))
       show(top);
   }
   return access;
@@ -77,7 +76,7 @@ check::FileAccess program_access(const std::vector<std::string>& toolchains,
 std::vector<std::string> unseen_path_folders(const check::FileAccess& access) {
   std::vector<std::string> unseen;
   for (const fs::path& folder : path_folders()) {
-    if (!access.covers(folder.string()) && std::count(unseen.begin(), unseen.end(), folder.string()) == 0)
+    if (!access.covers(folder.string()) && !std::ranges::contains(unseen, folder.string()))
       unseen.push_back(folder.string());
   }
   return unseen;

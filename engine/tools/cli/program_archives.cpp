@@ -32,7 +32,7 @@ bool is_left_out(const fs::path& name) { return gradebook::is_hidden_file(name.s
 // Returns an empty path if the entry is left out.
 fs::path target_of_entry(const std::string& entry, const fs::path& to) {
   const fs::path path = fs::path(entry).lexically_normal();
-  const bool is_kept = path.is_relative() && std::none_of(path.begin(), path.end(), is_left_out);
+  const bool is_kept = path.is_relative() && std::ranges::none_of(path, is_left_out);
   return is_kept && !path.empty() && path != "." ? to / path : fs::path();
 }
 
@@ -48,7 +48,7 @@ std::vector<fs::path> children_of(const fs::path& folder) {
   for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
     if (!is_left_out(at->path().filename()) && !at->is_symlink(error)) children.push_back(at->path());
   }
-  std::sort(children.begin(), children.end());
+  std::ranges::sort(children);
   return children;
 }
 

@@ -72,7 +72,7 @@ bool is_one_submission(const fs::path& top) {
     return check::has_lab_solution((top / package).string());
   };
   const auto packages = {"src/raft1", "src/raft", "raft1", "raft"};
-  return language_in(top) != nullptr || std::any_of(packages.begin(), packages.end(), has_solution);
+  return language_in(top) != nullptr || std::ranges::any_of(packages, has_solution);
 }
 
 bool is_archive_file(const fs::path& path) {
@@ -120,7 +120,7 @@ std::vector<ProgramFiles> submissions_in(const fs::path& folder) {
   }
   for (const auto& [student, paths] : by_student) {
     // "lab_3_1_ada.zip" and "lab_3_2_ben.zip" only look like two files from Canvas, and must not be merged.
-    const bool has_rivals = std::count_if(paths.begin(), paths.end(), is_archive_file) > 1;
+    const bool has_rivals = std::ranges::count_if(paths, is_archive_file) > 1;
     ProgramFiles files{student, {}};
     for (const fs::path& path : paths) {
       if (has_rivals && is_archive_file(path)) {
@@ -136,8 +136,7 @@ std::vector<ProgramFiles> submissions_in(const fs::path& folder) {
     }
     if (!files.parts.empty()) all.push_back(std::move(files));
   }
-  std::stable_sort(all.begin(), all.end(),
-                   [](const ProgramFiles& a, const ProgramFiles& b) { return a.name < b.name; });
+  std::ranges::stable_sort(all, {}, &ProgramFiles::name);
   return all;
 }
 
@@ -187,7 +186,7 @@ base::Result<std::vector<ProgramFiles>> programs_in(const std::string& path,
   if (const auto only = children_of(top); only.size() == 1 && !lms_name_of(only.front())) {
     const std::vector<fs::path> inner = children_of(only.front());
     const auto is_of_lms = [](const fs::path& child) { return lms_name_of(child).has_value(); };
-    if (!inner.empty() && std::all_of(inner.begin(), inner.end(), is_of_lms)) top = only.front();
+    if (!inner.empty() && std::ranges::all_of(inner, is_of_lms)) top = only.front();
   }
   std::vector<ProgramFiles> all;
   if (!is_one_submission(top)) all = submissions_in(top);

@@ -54,8 +54,8 @@ base::Result<std::vector<std::string>> files_in(const std::vector<std::string>& 
                            " files"};
     }
     if (error) return base::Error{base::printable(path) + ": " + error.message()};
-    std::sort(found.begin(), found.end());
-    files.insert(files.end(), found.begin(), found.end());
+    std::ranges::sort(found);
+    files.append_range(found);
   }
   return files;
 }

@@ -49,7 +49,7 @@ base::Error marked_mistakes(const lab::ChangeableRule& rule, std::string_view ex
   lab::read_formula(rule, expression, mistakes);
   std::string all = base::text(rule.name, ": ", lab::error_of(mistakes).message);
   const auto is_plain = [](char c) { return c >= ' ' && c <= '~'; };
-  if (expression.size() > 100 || !std::all_of(expression.begin(), expression.end(), is_plain)) return {all};
+  if (expression.size() > 100 || !std::ranges::all_of(expression, is_plain)) return {all};
   std::string marks(expression.size() + 1, ' ');
   for (const lab::PredicateMistake& mistake : mistakes)
     marks.at(std::min(mistake.offset, expression.size())) = '^';
@@ -75,8 +75,7 @@ base::Result<sim::WorldConfig> cluster_with_changes(const WhatIfRequest& request
     if (expression.empty())
       return base::Error{base::text(name, ": expected = and an expression, such as ", rule->standard,
                                     ", got none; put each change in quotes")};
-    if (std::count(seen.begin(), seen.end(), rule) > 0)
-      return base::Error{name + ": expected one change, got two"};
+    if (std::ranges::contains(seen, rule)) return base::Error{name + ": expected one change, got two"};
     seen.push_back(rule);
     if (!lab::change_rule(*rule, expression, cluster)) return marked_mistakes(*rule, expression);
   }

@@ -52,8 +52,7 @@ base::Result<tcp::endpoint> choose_endpoint(const HostAndPort& address,
     return base::Error{base::text("cannot resolve the host name \"", address.host,
                                   "\": ", ips ? "it has no IP address" : ips.error().message)};
   }
-  const auto v4 =
-      std::find_if(ips->begin(), ips->end(), [](const asio::ip::address& ip) { return ip.is_v4(); });
+  const auto v4 = std::ranges::find_if(*ips, [](const asio::ip::address& ip) { return ip.is_v4(); });
   return tcp::endpoint(v4 == ips->end() ? ips->front() : *v4, address.port);
 }
 

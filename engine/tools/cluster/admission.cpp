@@ -260,8 +260,8 @@ void Admission::drop_held(raft::NodeId peer, Gate& gate) {
 void Admission::pass_gates(Output& output) {
   std::vector<raft::Message>& messages = output.messages;
   const auto is_open = [this](const Gate& gate) { return gate.confirmed == version_ && gate.held.empty(); };
-  if (!std::all_of(messages.begin(), messages.end(),
-                   [&](const raft::Message& message) { return is_open(gates_[message.to]); })) {
+  if (!std::ranges::all_of(messages,
+                           [&](const raft::Message& message) { return is_open(gates_[message.to]); })) {
     for (raft::Message& message : std::exchange(messages, {})) {
       Gate& gate = gates_[message.to];
       // Before its first reply, the peer may know that this machine is outdated.
@@ -301,8 +301,8 @@ void Admission::begin_round(Output& output) {
 // Other replies get some time even after a conclusive one, because their rosters may know more.
 bool Admission::is_round_over() const {
   const auto has_majority = [](const Introduction& answer) { return answer.has_majority; };
-  return open_calls_.empty() || (ticks_ >= round_tick_ + kReadTicks &&
-                                 std::any_of(answers_.begin(), answers_.end(), has_majority));
+  return open_calls_.empty() ||
+         (ticks_ >= round_tick_ + kReadTicks && std::ranges::any_of(answers_, has_majority));
 }
 
 void Admission::end_round() {
@@ -336,7 +336,7 @@ void Admission::end_round() {
   // A forced cluster began with data, so the replacement of its only initial member must not begin it again.
   const auto is_admitted = [](const Introduction& answer) { return answer.sender.is_admitted; };
   const bool would_found =
-      plan_.forced != 0 && missing_.empty() && std::none_of(answers.begin(), answers.end(), is_admitted);
+      plan_.forced != 0 && missing_.empty() && std::ranges::none_of(answers, is_admitted);
   if (would_found) {
     for (const auto& [peer, address] : asked) {
       if (peer != self.id) missing_.push_back(peer);

@@ -27,7 +27,7 @@ constexpr std::array<Resource, 4> kResources{{{kKeys, "GET, HEAD, PUT, DELETE"},
 
 // Returns null if there is no such resource.
 const Resource* resource_at(std::string_view path) {
-  const auto at = std::find_if(kResources.begin(), kResources.end(), [path](const Resource& known) {
+  const auto at = std::ranges::find_if(kResources, [path](const Resource& known) {
     const bool is_named = known.path.ends_with('/');
     return is_named ? path.starts_with(known.path) && path.size() > known.path.size() : path == known.path;
   });
@@ -77,11 +77,10 @@ std::uint64_t number(const Request& request, std::string_view name) {
 // Returns an empty text if all are valid.
 std::string wrong_query(const Request& request) {
   for (const auto& [name, value] : request.query) {
-    const auto known =
-        std::find_if(kParameters.begin(), kParameters.end(), [&, &its = name](const Parameter& parameter) {
-          return parameter.name == its && request.path.starts_with(parameter.path) &&
-                 accepts(parameter.methods, request.method);
-        });
+    const auto known = std::ranges::find_if(kParameters, [&, &its = name](const Parameter& parameter) {
+      return parameter.name == its && request.path.starts_with(parameter.path) &&
+             accepts(parameter.methods, request.method);
+    });
     if (known == kParameters.end())
       return excerpt(name) + ": unknown parameter for " + request.method + " here";
     if (value != *request.query.find(name)) return name + ": expected one value, got several";

@@ -107,7 +107,7 @@ bool ConnectionPool::is_stalled(const Connection& connection) const {
 
 bool ConnectionPool::free_a_place() {
   const auto close_one = [this](const List& list) {
-    const auto found = std::find_if(list.begin(), list.end(), [this](const Connection* connection) {
+    const auto found = std::ranges::find_if(list, [this](const Connection* connection) {
       return connection->state_ != Connection::State::Busy &&
              (!options_.evicts_only_stalled || is_stalled(*connection));
     });

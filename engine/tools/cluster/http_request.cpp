@@ -27,14 +27,13 @@ BadRequest bad_escape() { return {400, "expected %25 for each % in the address"}
 // A method or the name of a header.
 bool is_token(std::string_view text) {
   constexpr std::string_view kOthers = "!#$%&'*+-.^_`|~";
-  return !text.empty() && std::all_of(text.begin(), text.end(), [&](unsigned char c) {
+  return !text.empty() && std::ranges::all_of(text, [&](unsigned char c) {
     return std::isalnum(c) != 0 || kOthers.contains(static_cast<char>(c));
   });
 }
 
 bool has_control_characters(std::string_view text) {
-  return std::any_of(text.begin(), text.end(),
-                     [](unsigned char c) { return (c < 0x20 && c != '\t') || c == 0x7f; });
+  return std::ranges::any_of(text, [](unsigned char c) { return (c < 0x20 && c != '\t') || c == 0x7f; });
 }
 
 // Forms, URLSearchParams and most libraries write a blank in a query as "+".
@@ -48,7 +47,7 @@ std::optional<BadRequest> read_query(std::string_view query, Fields& fields) {
     query.remove_prefix(std::min(query.find_first_not_of('&'), query.size()));
     std::string pair(until(query, "&"));
     if (pair.empty()) break;
-    std::replace(pair.begin(), pair.end(), '+', ' ');
+    std::ranges::replace(pair, '+', ' ');
     std::string_view value = pair;
     auto name = decoded(until(value, "="));
     auto what = decoded(value);
@@ -74,7 +73,7 @@ std::optional<BadRequest> read_target(std::string_view target, Request& request)
 }
 
 std::optional<BadRequest> check(const Fields& headers) {
-  const bool are_valid = std::all_of(headers.begin(), headers.end(), [](const auto& field) {
+  const bool are_valid = std::ranges::all_of(headers, [](const auto& field) {
     return is_token(field.first) && !has_control_characters(field.second);
   });
   if (are_valid) return std::nullopt;
@@ -83,7 +82,7 @@ std::optional<BadRequest> check(const Fields& headers) {
 
 std::optional<BadRequest> read_host(Request& request, bool is_old) {
   const auto is_host = [](const auto& field) { return field.first == "host"; };
-  const auto hosts = std::count_if(request.headers.begin(), request.headers.end(), is_host);
+  const auto hosts = std::ranges::count_if(request.headers, is_host);
   if (hosts > 1 || (hosts == 0 && !is_old)) return BadRequest{400, "expected one Host header"};
   if (hosts == 1 && request.host.empty()) request.host = lower(*request.headers.find("host"));
   return std::nullopt;
@@ -104,7 +103,7 @@ std::optional<BadRequest> read_token(Request& request) {
 
 // RFC 9112, sections 6.1 and 6.3.
 std::optional<BadRequest> check_codings(const std::vector<std::string>& codings) {
-  if (std::count(codings.begin(), codings.end(), "chunked") != 1 || codings.back() != "chunked")
+  if (std::ranges::count(codings, "chunked") != 1 || codings.back() != "chunked")
     return BadRequest{400, "Transfer-Encoding: expected chunked once, as the last coding"};
   if (codings.size() > 1)
     return BadRequest{501, "Transfer-Encoding: expected only chunked, got " + excerpt(codings.front())};

@@ -34,8 +34,8 @@ constexpr std::array<std::pair<int, const char*>, 17> kReasons{{{200, "OK"},
                                                                 {507, "Insufficient Storage"}}};
 
 const char* reason(int status) {
-  const auto at = std::find_if(kReasons.begin(), kReasons.end(),
-                               [status](const auto& known) { return known.first == status; });
+  const auto at =
+      std::ranges::find_if(kReasons, [status](const auto& known) { return known.first == status; });
   return at == kReasons.end() ? "Status" : at->second;
 }
 

@@ -31,7 +31,7 @@ std::vector<std::string> Fields::elements(std::string_view name) const {
 
 bool Fields::lists(std::string_view name, std::string_view word) const {
   const std::vector<std::string> all = elements(name);
-  return std::find(all.begin(), all.end(), word) != all.end();
+  return std::ranges::contains(all, word);
 }
 
 std::string lower(std::string_view text) {
@@ -49,7 +49,7 @@ std::string excerpt(std::string_view text) {
 std::optional<std::string> decoded(std::string_view text) {
   std::string out = raftarium::base::unescape_bytes(text, '%');
   // Each valid escape shortens the text by two bytes.
-  const auto signs = static_cast<std::size_t>(std::count(text.begin(), text.end(), '%'));
+  const auto signs = static_cast<std::size_t>(std::ranges::count(text, '%'));
   if (out.size() + 2 * signs != text.size()) return std::nullopt;
   return out;
 }

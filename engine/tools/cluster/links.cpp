@@ -81,8 +81,8 @@ void Links::know(const std::vector<raft::Address>& addresses) {
   }
   // A removed leader keeps leading until the others have answered it, so keep its connections.
   for (const auto& [id, peer] : peers_) {
-    peer->left = std::none_of(addresses.begin(), addresses.end(),
-                              [known = id](const raft::Address& address) { return address.node == known; });
+    peer->left = std::ranges::none_of(
+        addresses, [known = id](const raft::Address& address) { return address.node == known; });
   }
 }
 

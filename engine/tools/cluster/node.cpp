@@ -111,8 +111,7 @@ bool begins_differently(const member::Member& member, const Plan& plan) {
   const raft::Snapshot first = first_snapshot(plan);
   const raft::Snapshot& own = *member.storage().snapshot().snapshot;
   return own.index == first.index && member.node().commit() > first.index &&
-         !std::is_permutation(own.conf_state.voters.begin(), own.conf_state.voters.end(),
-                              first.conf_state.voters.begin(), first.conf_state.voters.end());
+         !std::ranges::is_permutation(own.conf_state.voters, first.conf_state.voters);
 }
 
 // The voter with the most complete log after `least`, or kNone.
@@ -311,9 +310,8 @@ std::string Node::problem() const {
   if (!is_long_without_leader()) return {};
   std::string why = "there is no leader";
   for (const auto& [peer, error] : unreached_) {
-    const auto known =
-        std::find_if(addresses_.begin(), addresses_.end(),
-                     [id = peer](const raft::Address& address) { return address.node == id; });
+    const auto known = std::ranges::find_if(
+        addresses_, [id = peer](const raft::Address& address) { return address.node == id; });
     if (known == addresses_.end()) continue;
     why += ", and member " + std::to_string(peer.value()) + " does not answer at " + known->text + " (" +
            error + ")";

@@ -65,7 +65,7 @@ base::Status add_members(Plan& plan, std::size_t members, const std::string& hos
     const auto has_it = [&](const Place& one) {
       return one.raft.ends_with(ending) || one.http.ends_with(ending);
     };
-    return wanted <= UINT16_MAX && std::none_of(plan.members.begin(), plan.members.end(), has_it) &&
+    return wanted <= UINT16_MAX && std::ranges::none_of(plan.members, has_it) &&
            is_free(endpoint->address(), wanted);
   };
   while (plan.members.size() < members) {

@@ -48,8 +48,7 @@ struct Plan {
   std::uint64_t forced = 0;
 
   const Place* find(std::uint64_t id) const {
-    const auto at =
-        std::find_if(members.begin(), members.end(), [id](const Place& place) { return place.id == id; });
+    const auto at = std::ranges::find(members, id, &Place::id);
     return at == members.end() ? nullptr : &*at;
   }
   // Removes all other members, and locks them out with a new secret. Their ids are not given again.

@@ -165,8 +165,7 @@ class PlanParser {
 
  private:
   static const Keyword* find_keyword(std::string_view word) {
-    const auto at = std::find_if(kKeywords.begin(), kKeywords.end(),
-                                 [&](const Keyword& known) { return known.word == word; });
+    const auto at = std::ranges::find(kKeywords, word, &Keyword::word);
     return at == kKeywords.end() ? nullptr : &*at;
   }
 
@@ -275,7 +274,7 @@ std::string format_plan(const Plan& plan) {
   std::vector<std::string> missing = lines_for(plan);
   std::string text;
   for (const PlanLine& line : split_lines(plan.text)) {
-    const auto wanted = std::find_if(missing.begin(), missing.end(), [&](const std::string& one) {
+    const auto wanted = std::ranges::find_if(missing, [&](const std::string& one) {
       return !line.words.empty() && have_same_key(base::words_in(one), line.words);
     });
     if (wanted == missing.end()) {

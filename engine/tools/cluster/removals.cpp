@@ -7,8 +7,8 @@
 namespace cluster {
 
 void Removals::update(const raft::ConfState& configuration, raft::Index commit, raft::Index applied) {
-  members_.insert(configuration.voters.begin(), configuration.voters.end());
-  members_.insert(configuration.learners.begin(), configuration.learners.end());
+  members_.insert_range(configuration.voters);
+  members_.insert_range(configuration.learners);
   for (auto member = members_.begin(); member != members_.end();) {
     const std::string file = plan_.removed_file(member->value());
     bool is_recorded = false;

@@ -152,8 +152,7 @@ base::Result<MachineFile> decode_machine_file(std::string_view bytes) {
 base::Result<std::optional<MachineFile>> MachineFile::load(storage::Disk& disk) {
   const auto names = disk.list();
   if (!names) return names.error();
-  if (std::find(names->begin(), names->end(), kMachineFileName) == names->end())
-    return std::optional<MachineFile>();
+  if (!std::ranges::contains(*names, kMachineFileName)) return std::optional<MachineFile>();
   const auto file = disk.open(kMachineFileName, false);
   if (!file) return file.error();
   std::string bytes(kMaxRosterBytes, '\0');

@@ -172,8 +172,7 @@ void Server::check_folder() {
   const storage::Wal& wal = member().storage().wal();
   for (std::uint64_t sequence = wal.first_sequence(); sequence <= wal.sequence(); ++sequence)
     names.push_back(storage::segment_name(sequence));
-  std::erase_if(
-      inodes_, [&](const auto& known) { return std::count(names.begin(), names.end(), known.first) == 0; });
+  std::erase_if(inodes_, [&](const auto& known) { return !std::ranges::contains(names, known.first); });
   for (const std::string& name : names) {
     const std::string file = plan_.directory_of(id_.value()) + "/" + name;
     const auto inode = inode_of(file);

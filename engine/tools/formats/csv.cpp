@@ -20,7 +20,7 @@ char guess_csv_separator(std::string_view text) {
       if ((text[at] == '\n' || text[at] == '\r') && counts.back() > 0) counts.push_back(0);
     }
     for (const std::size_t count : counts) {
-      const std::pair found(std::count(counts.begin(), counts.end(), count), count);
+      const std::pair found(std::ranges::count(counts, count), count);
       if (count == 0 || found <= most) continue;
       most = found;
       best = candidate;

@@ -119,8 +119,7 @@ void HtmlReader::end_tag() {
   const std::string written = std::exchange(tag_, {});
   const HtmlTag tag = tag_of(written);
   const bool has_content = !tag.closes && last_ != '/';  // XML writes an empty element as <title/>
-  if (has_content && std::count(kHiddenElements.begin(), kHiddenElements.end(), tag.name) > 0)
-    hidden_ = tag.name;
+  if (has_content && std::ranges::contains(kHiddenElements, tag.name)) hidden_ = tag.name;
   sink_.tag(tag);
 }
 

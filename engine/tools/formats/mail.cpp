@@ -47,7 +47,7 @@ bool is_of_mail(std::string_view name) {
       "x-",         "arc-", "dkim-",   "return-path",  "delivered-to", "received",
       "message-id", "from", "subject", "mime-version", "content-type"};
   const std::string key = lowered(name);
-  return std::any_of(kNames.begin(), kNames.end(), [&](std::string_view known) {
+  return std::ranges::any_of(kNames, [&](std::string_view known) {
     return known.ends_with('-') ? key.starts_with(known) : key == known;
   });
 }
@@ -225,8 +225,7 @@ void MailReader::begin_body() {
     return;
   }
   const auto is_read = [](const Parts& parts) { return parts.alternative && parts.is_read; };
-  if (is_of_no_use(head.type) || (head.file.empty() && std::any_of(parts_.begin(), parts_.end(), is_read)))
-    return;
+  if (is_of_no_use(head.type) || (head.file.empty() && std::ranges::any_of(parts_, is_read))) return;
   place_ = Place::Body;
   body_ = std::move(head);
   base64_ = Base64();

@@ -39,7 +39,7 @@ std::string query_in(const std::string& text) {
     word.resize(end);
     for (std::size_t at = word.find("&amp;"); at != word.npos; at = word.find("&amp;", at + 1))
       word.erase(at + 1, 4);
-    if (base::query_value(word, "set") && word.find("set=") != word.npos) return word;
+    if (base::query_value(word, "set") && word.contains("set=")) return word;
     const auto one = base::query_value(word, "exercise");
     if (one && !one->empty()) return "?set=" + base::query_encoded(*one);
   }
@@ -80,9 +80,8 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
   }
   for (const classroom::Exercise& exercise : more) known.push_back(classroom::own_name(exercise.name));
   // A lesson gives way to a teacher's exercise of the same name.
-  std::erase_if(lessons,
-                [&](const std::string& name) { return std::count(known.begin(), known.end(), name) > 0; });
-  known.insert(known.end(), lessons.begin(), lessons.end());
+  std::erase_if(lessons, [&](const std::string& name) { return std::ranges::contains(known, name); });
+  known.append_range(lessons);
   for (const classroom::Exercise& exercise : classroom::exercises()) {
     known.push_back(exercise.name);
     if (!exercise.formerly.empty()) known.push_back(exercise.formerly);
@@ -99,8 +98,7 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
     const auto is_same = [&](const std::string& other) {
       return classroom::present_name(other) == classroom::present_name(name);
     };
-    if (std::count(lessons.begin(), lessons.end(), name) == 0 &&
-        std::none_of(assignment.names.begin(), assignment.names.end(), is_same))
+    if (!std::ranges::contains(lessons, name) && std::ranges::none_of(assignment.names, is_same))
       assignment.names.push_back(name);
   }
   if (!assignment.names.empty() || (assignment.counts_turns && !assignment.turns.empty()))

@@ -14,7 +14,7 @@ namespace {
 
 const classroom::Exercise* exercise_named(const std::vector<classroom::Exercise>& more,
                                           const std::string& name) {
-  const auto own = std::find_if(more.begin(), more.end(), [&](const classroom::Exercise& one) {
+  const auto own = std::ranges::find_if(more, [&](const classroom::Exercise& one) {
     return one.name == name || classroom::own_name(one.name) == name;
   });
   return own != more.end() ? &*own : classroom::find_exercise(name);
@@ -60,7 +60,7 @@ std::vector<ClassResult> class_results(const GradeBook& book,
   std::vector<ClassResult> results;
   results.reserve(by_name.size());
   for (auto& [name, result] : by_name) results.push_back(std::move(result));
-  std::stable_sort(results.begin(), results.end(), is_harder);
+  std::ranges::stable_sort(results, is_harder);
   return results;
 }
 
@@ -77,8 +77,7 @@ std::vector<CommonMistake> common_mistakes(const GradeBook& book,
     if (exercise == nullptr) continue;
     all.push_back({exercise->title, key.second, students, refutation_of(*exercise, key.second)});
   }
-  std::stable_sort(all.begin(), all.end(),
-                   [](const CommonMistake& a, const CommonMistake& b) { return a.students > b.students; });
+  std::ranges::stable_sort(all, std::greater(), &CommonMistake::students);
   all.resize(std::min(all.size(), kMost));
   return all;
 }
@@ -88,8 +87,7 @@ std::vector<std::string> without_work(const GradeBook& book, const Roster& roste
   for (std::size_t row = 0; row < roster.students.size(); ++row) {
     if (!roster.students[row].is_person() || roster.first_row(row) != row || book.remarks.count(row) > 0)
       continue;
-    if (std::none_of(book.grades.begin(), book.grades.end(),
-                     [&](const Grade& grade) { return grade.row == row; }))
+    if (!std::ranges::contains(book.grades, row, &Grade::row))
       names.push_back(roster.students[row].called());
   }
   return names;

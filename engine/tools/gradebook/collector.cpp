@@ -165,8 +165,7 @@ void Collector::add_mail(const std::string& name, const std::string& bytes, int 
 void Collector::add_document(archive::ZipArchive& zip, const std::string& name) {
   std::string text;
   for (const char* part : {"word/document.xml", "word/_rels/document.xml.rels", "content.xml"}) {
-    const auto entry = std::find_if(zip.entries().begin(), zip.entries().end(),
-                                    [&](const archive::ZipEntry& one) { return one.path == part; });
+    const auto entry = std::ranges::find(zip.entries(), part, &archive::ZipEntry::path);
     if (entry == zip.entries().end()) continue;
     if (const auto markup = zip.read(*entry, kMaxOfOne)) text += text_of_markup(*markup) + "\n";
   }
@@ -185,9 +184,8 @@ void Collector::add_archive(std::istream& in, const std::string& name, int layer
   const auto is_of_office = [](const archive::ZipEntry& entry) {
     return entry.path == "[Content_Types].xml" || entry.path == "mimetype";
   };
-  if (std::any_of(entries.begin(), entries.end(), is_of_office)) return add_document(*zip, name);
-  std::sort(entries.begin(), entries.end(),
-            [](const archive::ZipEntry& a, const archive::ZipEntry& b) { return a.path < b.path; });
+  if (std::ranges::any_of(entries, is_of_office)) return add_document(*zip, name);
+  std::ranges::sort(entries, {}, &archive::ZipEntry::path);
   bool has_file = false;
   for (const archive::ZipEntry& entry : entries) {
     if (has_hidden_part(entry.path)) continue;

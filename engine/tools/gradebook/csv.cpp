@@ -27,12 +27,11 @@ std::size_t implausible_word(std::string_view bytes) {
       "\x84\x85\x91\x92\x93\x94\x96\x97\xa0\xaa\xab\xb0\xb4\xb7\xba\xbb";
   const auto is_plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
   const auto is_high = [&](char c) {
-    return static_cast<unsigned char>(c) >= 0x80 && kPunctuation.find(c) == kPunctuation.npos;
+    return static_cast<unsigned char>(c) >= 0x80 && !kPunctuation.contains(c);
   };
   const auto is_symbol = [&](char c) {
     const auto byte = static_cast<unsigned char>(c);
-    return is_high(c) && kOtherLetters.find(c) == kOtherLetters.npos &&
-           (byte < 0xc0 || byte == 0xd7 || byte == 0xf7);
+    return is_high(c) && !kOtherLetters.contains(c) && (byte < 0xc0 || byte == 0xd7 || byte == 0xf7);
   };
   for (std::size_t begin = 0, end = 0; begin < bytes.size(); begin = ++end) {
     std::size_t in_a_row = 0;
@@ -43,8 +42,7 @@ std::size_t implausible_word(std::string_view bytes) {
     const std::string_view word = bytes.substr(begin, end - begin);
     if (!word.empty() && end + 1 < bytes.size() && bytes[end] == '\x93' && is_plain(bytes[end + 1]))
       return begin;
-    if (word.size() > 1 && (in_a_row == word.size() || std::any_of(word.begin(), word.end(), is_symbol)))
-      return begin;
+    if (word.size() > 1 && (in_a_row == word.size() || std::ranges::any_of(word, is_symbol))) return begin;
   }
   return bytes.npos;
 }
@@ -70,7 +68,7 @@ std::optional<std::string> from_windows_1252(std::string_view bytes) {
   // The bytes 0x80 to 0x9f. All others are their own code points.
   constexpr std::u16string_view kSpecial = u"€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
   static_assert(kSpecial.size() == 0x20);
-  if (json::encoding_of(bytes).has_mark || bytes.find('\0') != bytes.npos ||
+  if (json::encoding_of(bytes).has_mark || bytes.contains('\0') ||
       json::decode(bytes, {}).bytes == bytes.size())
     return std::nullopt;
   std::string text;
@@ -89,7 +87,7 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
   if (const std::size_t at = converted ? implausible_word(bytes) : bytes.npos; at != bytes.npos) {
     const std::string_view before = bytes.substr(0, at);
     return base::Error{
-        file + ":" + std::to_string(1 + std::count(before.begin(), before.end(), '\n')) +
+        file + ":" + std::to_string(1 + std::ranges::count(before, '\n')) +
         ": expected UTF-8, got a code page in which names would be garbled; save the table as "
         "CSV UTF-8"};
   }
@@ -113,7 +111,7 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
     rows.back().push_back(std::move(cell->text));
     if (cell->ends_row) rows.emplace_back();
   }
-  std::erase_if(rows, [](const Row& row) { return std::all_of(row.begin(), row.end(), is_blank); });
+  std::erase_if(rows, [](const Row& row) { return std::ranges::all_of(row, is_blank); });
   if (!erase_fences(rows))
     return base::Error{
         file + ": expected only a table, got text after its closing Markdown fence; remove that text"};

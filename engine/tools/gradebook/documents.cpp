@@ -80,8 +80,8 @@ class MarkupText : public formats::HtmlSink {
     const bool has_address = tag.name == "w:hyperlink" || tag.written.find("://") != kNowhere;
     if (has_address && tag.written.find("xmlns") == kNowhere)
       addresses_.append("\n").append(tag.written).append(">");
-    const bool ends_line = tag.closes ? std::count(kEndsLine.begin(), kEndsLine.end(), tag.name) > 0
-                                      : tag.name == "br" || tag.name == "w:br";
+    const bool ends_line =
+        tag.closes ? std::ranges::contains(kEndsLine, tag.name) : tag.name == "br" || tag.name == "w:br";
     if (ends_line) text_ += '\n';
   }
 

@@ -146,9 +146,9 @@ class Grader {
   static void count(std::vector<Count>& counts, const Count& fresh) {
     const auto is_old = [&](const Count& one) { return contains(fresh, one); };
     const bool is_known =
-        std::any_of(counts.begin(), counts.end(), [&](const Count& one) { return contains(one, fresh); });
+        std::ranges::any_of(counts, [&](const Count& one) { return contains(one, fresh); });
     if (is_known) return;
-    counts.erase(std::remove_if(counts.begin(), counts.end(), is_old), counts.end());
+    std::erase_if(counts, is_old);
     counts.push_back(fresh);
   }
   static std::uint64_t digest_of(const classroom::Work& work) {
@@ -232,7 +232,7 @@ class Grader {
     if (named != own_.end() && is_it(*named)) return named->second;
     if (const classroom::Exercise* ours = classroom::find_exercise(submitted.exercise, submitted.revision))
       return ours;
-    const auto found = std::find_if(own_.begin(), own_.end(), is_it);
+    const auto found = std::ranges::find_if(own_, is_it);
     return found == own_.end() ? nullptr : found->second;
   }
 
@@ -278,7 +278,7 @@ Assignment assignment_named(const classroom::TaskSet& set, const std::vector<cla
     const auto is_it = [&](const classroom::Exercise& one) {
       return classroom::own_name(one.name) == name;
     };
-    if (classroom::find_exercise(name) == nullptr && std::none_of(more.begin(), more.end(), is_it))
+    if (classroom::find_exercise(name) == nullptr && std::ranges::none_of(more, is_it))
       book.unknown.push_back(name);
   }
   return assignment;
@@ -302,7 +302,7 @@ std::optional<Assignment> submitted_assignment(const ReadSubmissions& read,
     const auto is_of_first = [&](const auto& one) {
       return !one.second.assignment || classroom::normal_id(one.second.student) == first_student;
     };
-    if (std::all_of(read.begin(), read.end(), is_of_first)) book.unconfirmed_link = files.begin()->first;
+    if (std::ranges::all_of(read, is_of_first)) book.unconfirmed_link = files.begin()->first;
     return assignment_named(*set, more, book);
   }
   for (const auto& [link, count] : files)
@@ -378,7 +378,7 @@ GradeBook grade(const SubmissionFiles& found, const std::vector<classroom::Exerc
     names.insert(grade.exercise);
     if (grade.refused == kNoSuchExercise) unknown.insert(grade.exercise);
   }
-  book.unknown.assign(unknown.begin(), unknown.end());
+  book.unknown.assign_range(unknown);
   book.exercises = set != nullptr ? set->names : std::vector(names.begin(), names.end());
   for (std::size_t i = 0; counts_turns && i < set->turns.size(); ++i)
     book.exercises.push_back(column_of_turn(set->turns[i]));

@@ -65,9 +65,8 @@ CellChange change_of(const std::string& cell, std::uint64_t hundredths) {
     return earlier < hundredths ? CellChange::Raises : CellChange::Lowers;
   }
   const auto is_cell = [&](const char* word) { return plain_id(cell) == plain_id(word); };
-  if (std::any_of(kExcusedCells.begin(), kExcusedCells.end(), is_cell)) return CellChange::Excused;
-  return std::any_of(kUngradedCells.begin(), kUngradedCells.end(), is_cell) ? CellChange::Fills
-                                                                            : CellChange::Lowers;
+  if (std::ranges::any_of(kExcusedCells, is_cell)) return CellChange::Excused;
+  return std::ranges::any_of(kUngradedCells, is_cell) ? CellChange::Fills : CellChange::Lowers;
 }
 
 }  // namespace raftarium::gradebook

@@ -45,11 +45,11 @@ std::string turns_told(const GradeBook& book) {
     tally = {turn.question, tally.students + 1, tally.won + (turn.solved ? 1U : 0U)};
     for (const std::string& option : turn.mistakes) ++repairs[{turn.question, option}];
   }
-  const auto hardest = std::min_element(turns.begin(), turns.end(), [](const auto& a, const auto& b) {
+  const auto hardest = std::ranges::min_element(turns, [](const auto& a, const auto& b) {
     return a.second.won * b.second.students < b.second.won * a.second.students;
   });
-  const auto wrong = std::max_element(repairs.begin(), repairs.end(),
-                                      [](const auto& a, const auto& b) { return a.second < b.second; });
+  const auto wrong =
+      std::ranges::max_element(repairs, [](const auto& a, const auto& b) { return a.second < b.second; });
   base::TextBuilder out;
   if (hardest != turns.end() && hardest->second.won < hardest->second.students) {
     out << "\nHardest turn\n  " << hardest->second.won << " of " << hardest->second.students
@@ -72,8 +72,7 @@ std::string remarks_on_turns(const GradeBook& book, base::FunctionRef<bool(const
     if (!is_theirs(turn)) continue;
     won += turn.solved ? 1U : 0U;
     shown += turn.was_shown ? 1U : 0U;
-    if (!turn.refused.empty() &&
-        std::count(book.exercises.begin(), book.exercises.end(), turn.exercise) == 0)
+    if (!turn.refused.empty() && !std::ranges::contains(book.exercises, turn.exercise))
       refusals += "; " + turn.exercise + ": " + turn.refused;
   }
   if (won + shown == 0 && refusals.empty()) return {};
@@ -89,7 +88,7 @@ std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t 
   for (const Grade& grade : book.grades) {
     if (grade.row != row) continue;
     has_work = true;
-    if (!grade.refused.empty() && std::count(all.begin(), all.end(), grade.refused) == 0)
+    if (!grade.refused.empty() && !std::ranges::contains(all, grade.refused))
       all.push_back(grade.exercise + ": " + grade.refused);
   }
   if (std::string turns = remarks_on_turns(book, [&](const Grade& turn) { return turn.row == row; });
@@ -131,8 +130,7 @@ std::string class_told(const GradeBook& book, const std::vector<classroom::Exerc
                        const Roster* roster) {
   base::TextBuilder out;
   const std::vector<ClassResult> results = class_results(book, more);
-  if (std::any_of(results.begin(), results.end(),
-                  [](const ClassResult& result) { return result.students > 1; })) {
+  if (std::ranges::any_of(results, [](const ClassResult& result) { return result.students > 1; })) {
     out << "\nClass results, hardest exercise first, with the misconception that each one disproves\n";
     for (const ClassResult& result : results) {
       const std::uint32_t tenths = (result.attempts * 10 + result.students / 2) / result.students;

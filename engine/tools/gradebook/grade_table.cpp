@@ -62,15 +62,14 @@ constexpr const char* kReadOnly = "(read only)";  // under a column that Canvas 
 
 const SchoolSystem& system_of(const Table& table) {
   return *std::find_if(kSchoolSystems.begin(), kSchoolSystems.end() - 1, [&](const SchoolSystem& system) {
-    return std::any_of(table.header.begin(), table.header.end(),
-                       [&](const std::string& cell) { return cell.find(system.sign) != cell.npos; });
+    return std::ranges::any_of(table.header,
+                               [&](const std::string& cell) { return cell.contains(system.sign); });
   });
 }
 
 std::optional<std::size_t> column_headed(const Table& table, const char* heading) {
-  const auto found = std::find_if(table.header.begin(), table.header.end(), [&](const std::string& cell) {
-    return plain_id(cell) == plain_id(heading);
-  });
+  const auto found = std::ranges::find_if(
+      table.header, [&](const std::string& cell) { return plain_id(cell) == plain_id(heading); });
   if (found == table.header.end()) return std::nullopt;
   return static_cast<std::size_t>(found - table.header.begin());
 }
@@ -126,7 +125,7 @@ base::Result<std::optional<std::size_t>> column_for_marks(const Roster& roster, 
     return base::Error{"several columns are called \"" + marking.column +
                        "\"; give the whole heading: " + json::list(headings)};
   const std::vector<std::string> titles = mark_columns(roster);
-  if (titles.empty() && std::any_of(table.header.begin(), table.header.end(), identifies_students))
+  if (titles.empty() && std::ranges::any_of(table.header, identifies_students))
     return base::Error{"the roster has no column \"" + marking.column +
                        "\", only names and ids; add it, or choose no column"};
   if (titles.empty())
@@ -154,13 +153,13 @@ std::uint64_t maximum_of(const Roster& roster, std::size_t column) {
 // Tables with semicolons come from languages with a decimal comma, unless their own numbers show a point.
 char decimal_sign(const Table& table, char separator, const SchoolSystem& system) {
   const auto has_point = [](const Row& row) {
-    return std::any_of(row.begin(), row.end(), [](const std::string& cell) {
+    return std::ranges::any_of(row, [](const std::string& cell) {
       return cell.find_first_not_of("0123456789.") == cell.npos && cell.size() > 3 &&
              cell.find('.') == cell.size() - 3;
     });
   };
   const bool is_comma = separator == ';' && system.spelling != Spelling::DecimalPoint &&
-                        std::none_of(table.rows.begin(), table.rows.end(), has_point);
+                        std::ranges::none_of(table.rows, has_point);
   return is_comma ? ',' : '.';
 }
 
@@ -177,7 +176,7 @@ Row result_cells(const GradeBook& book, const IsTheirs& is_theirs) {
   std::array<std::uint64_t, 4> sums{};
   for (const Grade& grade : book.grades) {
     if (!is_theirs(grade)) continue;
-    const auto column = std::find(book.exercises.begin(), book.exercises.end(), grade.exercise);
+    const auto column = std::ranges::find(book.exercises, grade.exercise);
     if (column == book.exercises.end()) continue;
     cells[static_cast<std::size_t>(column - book.exercises.begin())] = grade.solved ? "1" : "0";
     sums = {sums[0] + (grade.solved ? 1 : 0), sums[1] + grade.attempts, sums[2] + grade.acts,
@@ -213,8 +212,7 @@ Table table_without_roster(const GradeBook& book) {
 std::optional<std::uint64_t> solved_by(const GradeBook& book, const Roster& roster, std::size_t row) {
   const std::size_t first = roster.first_row(row);
   const auto is_theirs = [&](const Grade& grade) { return grade.row == first; };
-  if (std::none_of(book.grades.begin(), book.grades.end(), is_theirs) &&
-      std::none_of(book.turns.begin(), book.turns.end(), is_theirs))
+  if (std::ranges::none_of(book.grades, is_theirs) && std::ranges::none_of(book.turns, is_theirs))
     return std::nullopt;
   return hundredths_in(result_cells(book, is_theirs)[book.exercises.size()]) / 100;
 }
@@ -312,12 +310,8 @@ void fill_marks(const GradeBook& book, const Roster& roster, const Marking& mark
 void keep_saved_results(const GradeBook& book, const Roster& roster, const Marking& marking,
                         GradeTables& tables) {
   const Row& saved = roster.table.header;
-  const auto is_saved = [&](const std::string& name) {
-    return std::count(saved.begin(), saved.end(), name) > 0;
-  };
-  if (!roster.was_graded ||
-      (book.has_set && !std::all_of(book.exercises.begin(), book.exercises.end(), is_saved)))
-    return;
+  const auto is_saved = [&](const std::string& name) { return std::ranges::contains(saved, name); };
+  if (!roster.was_graded || (book.has_set && !std::ranges::all_of(book.exercises, is_saved))) return;
   GradeUpdate update(marking, '.');
   for (std::size_t row = 0; row < roster.students.size(); ++row) {
     const Roster::Student& student = roster.students[row];
@@ -331,8 +325,7 @@ void keep_saved_results(const GradeBook& book, const Roster& roster, const Marki
     Row& cells = tables.to_import.rows[row];
     auto cell = cells.end() - std::ssize(kSums) - std::ssize(book.exercises);
     for (const std::string& name : book.exercises) {
-      const auto column =
-          static_cast<std::size_t>(std::find(saved.begin(), saved.end(), name) - saved.begin());
+      const auto column = static_cast<std::size_t>(std::ranges::find(saved, name) - saved.begin());
       if (column < saved.size()) *cell = roster.table.rows[row][column];
       ++cell;
     }
@@ -386,8 +379,7 @@ std::vector<bool> imported_columns(const Table& exported, const SchoolSystem& sy
     const auto column = column_headed(exported, heading);
     if (column && system.takes == Takes::IdsAndMarks) is_imported[*column] = true;
   }
-  if (std::count(is_imported.begin(), is_imported.end(), true) == 0)
-    is_imported = student_columns(header, system);
+  if (!std::ranges::contains(is_imported, true)) is_imported = student_columns(header, system);
   if (const auto last = column_headed(exported, system.sign); last && system.takes == Takes::IdsAndMarks)
     is_imported[*last] = true;
   return is_imported;
@@ -416,8 +408,8 @@ Roster without_results(Roster roster, const GradeBook& book) {
     const auto has_result = [&](const Row& row) {
       return row[column].empty() || row[column] == "0" || row[column] == "1" || row[column] == kReadOnly;
     };
-    if (std::count(book.exercises.begin(), book.exercises.end(), table.header[column]) > 0 &&
-        std::all_of(table.rows.begin(), table.rows.end(), has_result))
+    if (std::ranges::contains(book.exercises, table.header[column]) &&
+        std::ranges::all_of(table.rows, has_result))
       table.erase_columns(column, 1);
   }
   return roster;
@@ -442,15 +434,15 @@ std::vector<std::string> mark_columns(const Roster& roster) {
 
 Table to_table(const GradeBook& book, const Roster* roster) {
   Table table = roster == nullptr ? table_without_roster(book) : without_results(*roster, book).table;
-  table.header.insert(table.header.end(), book.exercises.begin(), book.exercises.end());
-  table.header.insert(table.header.end(), kSums.begin(), kSums.end());
+  table.header.append_range(book.exercises);
+  table.header.append_range(kSums);
   for (std::size_t row = 0; roster != nullptr && row < table.rows.size(); ++row) {
     const Roster::Student& student = roster->students[row];
     Row& cells = table.rows[row];
     if (student.is_person()) {
       const std::size_t first = roster->first_row(row);
       const Row results = result_cells(book, [&](const Grade& grade) { return grade.row == first; });
-      cells.insert(cells.end(), results.begin(), results.end());
+      cells.append_range(results);
       cells.push_back(remarks_of(book, *roster, row));
     }
     cells.resize(table.header.size(), student.is_maximum ? kReadOnly : "");
@@ -493,7 +485,7 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   const bool has_marks = marks || !takes_results || maximum > 0 || !marking.title.empty();
   if (!has_marks) keep_saved_results(book, given, marking, tables);
   const std::vector<std::string> notes = notes_on_saved_table(*roster, has_marks ? whole : table);
-  tables.notes.insert(tables.notes.begin(), notes.begin(), notes.end());
+  tables.notes.insert_range(tables.notes.begin(), notes);
   if (!has_marks) return tables;
   if (!marks) {
     // The last column of Brightspace has to stay the last.

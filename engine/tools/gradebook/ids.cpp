@@ -84,9 +84,7 @@ char32_t composed(char32_t letter, char32_t mark) {
     return 0xac00 + ((letter - 0x1100) * 21 + (mark - 0x1161)) * 28;
   if (is_within(letter, 0xac00, 11'172) && (letter - 0xac00) % 28 == 0 && is_within(mark, 0x11a8, 27))
     return letter + (mark - 0x11a7);
-  const auto is_in = [&](std::u16string_view all) {
-    return all.find(static_cast<char16_t>(letter)) != all.npos;
-  };
+  const auto is_in = [&](std::u16string_view all) { return all.contains(static_cast<char16_t>(letter)); };
   if (mark == 0x3099 && is_in(kVoiceableKana)) return letter + 1;
   if (mark == 0x309a && is_in(u"はひふへほハヒフヘホ")) return letter + 2;
   for (std::size_t at = 0; at < kCompositions.size(); at += 3) {
@@ -110,8 +108,8 @@ std::string without_accents(std::string_view text) {
     }
     if (is_within(code, 0xff01, 94)) code -= 0xfee0;  // the wide forms of East Asian keyboards
     code = plain_letter(code);
-    const auto spelled = std::find_if(kSpelledOut.begin(), kSpelledOut.end(),
-                                      [&](const auto& pair) { return pair.first == code; });
+    const auto spelled =
+        std::ranges::find_if(kSpelledOut, [&](const auto& pair) { return pair.first == code; });
     if (spelled != kSpelledOut.end()) {
       out += spelled->second;
     } else {
@@ -172,7 +170,7 @@ bool may_share_login(const std::string& a, const std::string& b) {
 
 std::string name_key(std::string_view name) {
   std::vector<std::string> words = words_of_name(name);
-  std::sort(words.begin(), words.end());
+  std::ranges::sort(words);
   return words.size() < 2 ? std::string() : run_together(words, " ");
 }
 

@@ -63,8 +63,7 @@ std::string heading_of(const std::string& cell) {
 template <std::size_t size>
 bool is_one(const std::array<const char*, size>& names, const std::string& cell) {
   const std::string heading = heading_of(cell);
-  return std::any_of(names.begin(), names.end(),
-                     [&](const char* name) { return heading == heading_of(name); });
+  return std::ranges::any_of(names, [&](const char* name) { return heading == heading_of(name); });
 }
 
 // With one blank between all words.
@@ -82,8 +81,8 @@ std::string id_in(const std::string& cell) {
 }
 
 std::size_t filled_cells(const Row& row) {
-  return static_cast<std::size_t>(std::count_if(
-      row.begin(), row.end(), [](const std::string& cell) { return !classroom::normal_id(cell).empty(); }));
+  return static_cast<std::size_t>(std::ranges::count_if(
+      row, [](const std::string& cell) { return !classroom::normal_id(cell).empty(); }));
 }
 
 // Removes titles and notes above the header. A list without a header gets an empty one.
@@ -91,9 +90,7 @@ void find_header(Table& table, const std::set<std::string>& handed_in) {
   std::vector<Row>& rows = table.rows;
   rows.insert(rows.begin(), table.header);
   const auto end = rows.begin() + static_cast<std::ptrdiff_t>(std::min(rows.size(), kMaxAboveHeader));
-  const auto has = [](const Row& row, const auto& test) {
-    return std::any_of(row.begin(), row.end(), test);
-  };
+  const auto has = [](const Row& row, const auto& test) { return std::ranges::any_of(row, test); };
   const auto is_of_student = [&](const Row& row) {
     return has(row, [&](const std::string& cell) { return handed_in.count(plain_id(cell)) > 0; });
   };
@@ -106,8 +103,7 @@ void find_header(Table& table, const std::set<std::string>& handed_in) {
   if (header == end) {
     header = std::find_if(rows.begin(), end, is_wide);
     if (header == end) header = rows.begin();
-    const bool has_address =
-        has(*header, [](const std::string& cell) { return cell.find('@') != cell.npos; });
+    const bool has_address = has(*header, [](const std::string& cell) { return cell.contains('@'); });
     if (has_address || is_of_student(*header)) header = rows.insert(header, Row(table.header.size()));
   }
   table.header = *header;
@@ -135,22 +131,20 @@ bool is_sum(const Row& row, const Roster::Student& student, const Roster& above,
             const std::set<std::string>& handed_in) {
   const auto names_sum = [](const std::string& cell) { return is_one(kSumRows, cell); };
   const auto first =
-      std::find_if(row.begin(), row.end(), [](const std::string& cell) { return !plain_id(cell).empty(); });
-  const bool has_label = !student.name.empty()
-                             ? names_sum(student.name)
-                             : std::any_of(student.ids.begin(), student.ids.end(), names_sum) ||
-                                   (first != row.end() && names_sum(*first));
-  return has_label && std::all_of(student.ids.begin(), student.ids.end(), [&](const std::string& cell) {
+      std::ranges::find_if(row, [](const std::string& cell) { return !plain_id(cell).empty(); });
+  const bool has_label = !student.name.empty() ? names_sum(student.name)
+                                               : std::ranges::any_of(student.ids, names_sum) ||
+                                                     (first != row.end() && names_sum(*first));
+  return has_label && std::ranges::all_of(student.ids, [&](const std::string& cell) {
            const std::string id = plain_id(cell);
            const auto has_it = [&](const Roster::Student& other) {
-             return std::any_of(other.ids.begin(), other.ids.end(),
-                                [&](const std::string& own) { return plain_id(own) == id; });
+             return std::ranges::any_of(other.ids,
+                                        [&](const std::string& own) { return plain_id(own) == id; });
            };
            const bool is_figure =
                id.find_first_not_of("0123456789.,'e+") == id.npos && !id.starts_with('e');
            return (names_sum(cell) || is_figure) &&
-                  (!handed_in.contains(id) ||
-                   std::any_of(above.students.begin(), above.students.end(), has_it));
+                  (!handed_in.contains(id) || std::ranges::any_of(above.students, has_it));
          });
 }
 
@@ -178,7 +172,7 @@ std::vector<bool> id_columns(const Table& table, std::set<std::string> wanted) {
       if (id.empty()) continue;
       ++filled;
       values.insert(id);
-      addresses += id.find('@') != id.npos ? 1 : 0;
+      addresses += id.contains('@') ? 1 : 0;
       fits = fits || (id.size() >= kShortest && logins.count(login_in(id)) > 0);
     }
     is_id[column] = (fits || 2 * addresses > filled) && 4 * values.size() >= 3 * filled;
@@ -189,7 +183,7 @@ std::vector<bool> id_columns(const Table& table, std::set<std::string> wanted) {
 }  // namespace
 
 std::size_t Roster::first_row(std::size_t row) const {
-  const auto first = std::find_if(students.begin(), students.end(), [&](const Student& one) {
+  const auto first = std::ranges::find_if(students, [&](const Student& one) {
     return one.ids == students[row].ids && one.name == students[row].name;
   });
   return static_cast<std::size_t>(first - students.begin());
@@ -216,14 +210,14 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
   roster.was_graded = sums.has_value();
   const Row& header = table->header;
   const std::vector<bool> is_id = id_columns(*table, wanted);
-  if (std::count(is_id.begin(), is_id.end(), true) == 0) {
+  if (!std::ranges::contains(is_id, true)) {
     return base::Error{file + ":1:1: expected a column with the students' ids, as " +
                        json::list({kIds.begin(), kIds.end()}) + "; got " + json::list(header) +
                        ". No column has an id that was submitted"};
   }
   const auto column_of = [&](const auto& names) {
-    const auto found = std::find_if(header.begin(), header.end(),
-                                    [&](const std::string& cell) { return is_one(names, cell); });
+    const auto found =
+        std::ranges::find_if(header, [&](const std::string& cell) { return is_one(names, cell); });
     return static_cast<std::size_t>(found - header.begin());
   };
   const std::size_t whole = column_of(kNames);
@@ -240,10 +234,9 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
     for (std::size_t i = 0; i < row.size(); ++i) {
       if (is_id[i] && !plain_id(row[i]).empty() && row[i] != "-") student.ids.push_back(id_in(row[i]));
     }
-    if (std::count(student.ids.begin(), student.ids.end(), id_in(cell(inner))) == 1)
-      student.inner_id = id_in(cell(inner));
-    student.is_maximum = std::any_of(
-        row.begin(), row.end(), [](const std::string& one) { return heading_of(one) == "pointspossible"; });
+    if (std::ranges::count(student.ids, id_in(cell(inner))) == 1) student.inner_id = id_in(cell(inner));
+    student.is_maximum = std::ranges::any_of(
+        row, [](const std::string& one) { return heading_of(one) == "pointspossible"; });
     student.is_other = (student.ids.empty() && classroom::normal_id(student.name).empty()) ||
                        is_one(kOtherRows, student.name) || is_sum(row, student, roster, wanted);
     if (!student.is_person()) student.ids.clear();
@@ -278,8 +271,7 @@ base::Result<Roster> read_submitters(const std::string& file, std::string_view b
     if (!text("sid").empty()) student.ids.push_back(classroom::normal_id(text("sid")));
     for (std::size_t i = 0; course != nullptr && i < course->students.size(); ++i) {
       const std::vector<std::string>& ids = course->students[i].ids;
-      if (std::count(ids.begin(), ids.end(), email) > 0)
-        student.ids.insert(student.ids.end(), ids.begin(), ids.end());
+      if (std::ranges::contains(ids, email)) student.ids.append_range(ids);
     }
     addresses.push_back(email);
     roster.table.rows.push_back({text("email")});

@@ -57,7 +57,7 @@ std::string participant_in(const std::string& heading, const std::string& cell) 
   constexpr std::size_t kShortestWord = 5;  // "s123" is a student number
   const std::size_t digits = cell.find_first_of(kDigits);
   if (digits == std::string::npos || digits < kShortestWord) return {};
-  if (std::count(kHeadings.begin(), kHeadings.end(), plain_id(heading)) == 0) return {};
+  if (!std::ranges::contains(kHeadings, plain_id(heading))) return {};
   return plain_id(cell.substr(digits));
 }
 
@@ -91,7 +91,7 @@ RosterSearch::Found RosterSearch::by_id(const std::string& id) const {
   const std::string login = login_in(plain);
   const auto has_id = [&](std::size_t row, const auto& fits) {
     const std::vector<std::string>& ids = roster_.students[row].ids;
-    return std::any_of(ids.begin(), ids.end(), [&](const std::string& one) { return fits(plain_id(one)); });
+    return std::ranges::any_of(ids, [&](const std::string& one) { return fits(plain_id(one)); });
   };
   Found found{rows_at(exact_, typed), true};
   if (found.rows.empty()) found = {rows_at(plain_, plain), false};
@@ -139,7 +139,7 @@ Rows RosterSearch::described(const std::string& text) const {
     const std::string name = plain_id(roster_.students[row].name);
     if (name.empty()) return words.front().find_first_of(kDigits) == std::string::npos;
     return std::any_of(words.begin() + 1, words.end(),
-                       [&](const std::string& word) { return name.find(plain_id(word)) == name.npos; });
+                       [&](const std::string& word) { return !name.contains(plain_id(word)); });
   });
   return rows;
 }
@@ -149,7 +149,7 @@ Rows RosterSearch::in_moodle(const std::string& part) const {
   auto name = moodle_name(part);
   if (!name) return {};
   if (Rows rows = rows_at(participants_, plain_id(name->number)); !rows.empty()) return rows;
-  std::replace(name->student.begin(), name->student.end(), '_', ' ');
+  std::ranges::replace(name->student, '_', ' ');
   return described(name->student);
 }
 

@@ -33,7 +33,7 @@ Seating::Seating(const Roster* roster, Remarks& remarks) : roster_(roster), rema
 
 void Seating::remark(std::size_t row, const std::string& text) {
   std::vector<std::string>& all = remarks_[row];
-  if (all.size() < kMaxRemarks && std::count(all.begin(), all.end(), text) == 0) all.push_back(text);
+  if (all.size() < kMaxRemarks && !std::ranges::contains(all, text)) all.push_back(text);
 }
 
 void Seating::remark(const Rows& rows, const std::string& text) {
@@ -65,9 +65,7 @@ Seat Seating::place(const HandedIn& file, const std::string& id) {
 Seat Seating::place_known(const std::string& id, const RosterSearch::Found& found, const Rows& senders) {
   Rows rows = found.rows;
   if (!senders.empty()) {
-    const auto has_sent = [&](std::size_t row) {
-      return std::count(senders.begin(), senders.end(), row) > 0;
-    };
+    const auto has_sent = [&](std::size_t row) { return std::ranges::contains(senders, row); };
     rows.clear();
     std::copy_if(found.rows.begin(), found.rows.end(), std::back_inserter(rows), has_sent);
     if (rows.empty())
@@ -87,7 +85,7 @@ Seat Seating::place_known(const std::string& id, const RosterSearch::Found& foun
   }
   if (!found.is_exact) remark(rows, "submitted as " + id);
   Rows others = found.rows;
-  others.insert(others.end(), found.also.begin(), found.also.end());
+  others.append_range(found.also);
   if (others.size() > 1)
     remark(others,
            "the id " + id + " fits " + called(others) + "; its work is counted for " + called(rows));

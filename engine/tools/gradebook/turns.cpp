@@ -25,9 +25,7 @@ std::vector<Grade> TurnJudge::grades_of(const classroom::Submission& submission,
   std::vector<Grade> grades;
   classroom::EventBudget budget;
   for (const classroom::SubmittedTurn& turn : submission.turns) {
-    const auto round =
-        std::find_if(assigned.begin(), assigned.end(),
-                     [&](const classroom::AssignedRound& one) { return one.name == turn.round; });
+    const auto round = std::ranges::find(assigned, turn.round, &classroom::AssignedRound::name);
     if (round == assigned.end()) continue;
     Grade& grade = grades.emplace_back(blank);
     grade.exercise = column_of_turn(*round);
@@ -51,8 +49,7 @@ std::vector<Grade> TurnJudge::grades_of(const classroom::Submission& submission,
       return option.name == turn.first_repair && !option.verdict.empty() && !option.is_partly_right &&
              option.name != run.right_option()->name;
     };
-    if (std::any_of(run.variants.begin(), run.variants.end(), is_wrong_choice))
-      grade.mistakes.push_back(turn.first_repair);
+    if (std::ranges::any_of(run.variants, is_wrong_choice)) grade.mistakes.push_back(turn.first_repair);
   }
   return grades;
 }

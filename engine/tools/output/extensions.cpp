@@ -33,7 +33,7 @@ constexpr const char* kForeignExtensions =
 
 bool lists_extension(const char* extensions, const std::string& extension) {
   const std::vector<std::string> all = base::words_in(extensions);
-  return std::find(all.begin(), all.end(), extension) != all.end();
+  return std::ranges::contains(all, extension);
 }
 
 }  // namespace
@@ -46,8 +46,8 @@ std::string extension_of(const std::string& path) {
 
 bool is_known_extension(const std::string& extension) {
   return lists_extension(kForeignExtensions, extension) ||
-         std::any_of(kContents.begin(), kContents.end(),
-                     [&](const ContentRow& row) { return lists_extension(row.extensions, extension); });
+         std::ranges::any_of(
+             kContents, [&](const ContentRow& row) { return lists_extension(row.extensions, extension); });
 }
 
 base::Status check_extension(const std::string& path, Content content) {

@@ -63,7 +63,7 @@ std::size_t typo_distance(std::string_view word, std::string_view ours) {
 }
 
 bool has_word(const std::vector<std::string>& known, std::string_view word) {
-  return std::find(known.begin(), known.end(), word) != known.end();
+  return std::ranges::contains(known, word);
 }
 
 // Whether `matches` accepts one of the words in `said`.
@@ -120,8 +120,8 @@ std::string with_safe_unit(std::string_view word, std::string meant,
                                                     "seconds", "_s", "Ms", "Sec", "Seconds"};
   if (!meant.ends_with("_ms") && !meant.ends_with("_us")) return meant;
   std::string stem = meant.substr(0, meant.size() - 3);
-  const bool has_unit = std::any_of(kUnits.begin(), kUnits.end(),
-                                    [&](std::string_view unit) { return word.ends_with(unit); });
+  const bool has_unit =
+      std::ranges::any_of(kUnits, [&](std::string_view unit) { return word.ends_with(unit); });
   const bool has_same_unit = without_case(word).ends_with(meant.substr(meant.size() - 2));
   return has_unit && !has_same_unit && has_word(known, stem) ? std::move(stem) : std::move(meant);
 }

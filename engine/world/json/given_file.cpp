@@ -46,8 +46,7 @@ base::Result<std::string> read_given_file(const std::string& path, std::size_t m
 
 // path::generic_string() would turn a network path's two leading backslashes into one slash.
 std::string with_slashes(std::string path) {
-  if constexpr (std::filesystem::path::preferred_separator != '/')
-    std::replace(path.begin(), path.end(), '\\', '/');
+  if constexpr (std::filesystem::path::preferred_separator != '/') std::ranges::replace(path, '\\', '/');
   return path;
 }
 

@@ -22,7 +22,7 @@ void Mistakes::add(std::size_t offset, const std::string& what) {
 std::string Mistakes::first() const {
   CHECK(count_ > 0, "there is no mistake");
   const auto is_earlier = [](const Mistake& a, const Mistake& b) { return a.offset < b.offset; };
-  return base::printable(std::min_element(kept_.begin(), kept_.end(), is_earlier)->what);
+  return base::printable(std::ranges::min_element(kept_, is_earlier)->what);
 }
 
 base::Error Mistakes::error(const std::string& file, const GivenText& text,

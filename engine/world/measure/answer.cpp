@@ -39,8 +39,8 @@ std::string in_no_run(std::uint64_t runs) {
 
 // The most frequent reason for unfinished runs.
 std::string because(const Plan& plan, const Summary& summary) {
-  const auto most = static_cast<std::size_t>(
-      std::max_element(summary.obstacles.begin(), summary.obstacles.end()) - summary.obstacles.begin());
+  const auto most =
+      static_cast<std::size_t>(std::ranges::max_element(summary.obstacles) - summary.obstacles.begin());
   const std::string reason = describe(static_cast<Obstacle>(most), plan);
   if (reason.empty()) return "";
   return (summary.obstacles[most] == summary.unfinished ? ", because " : ", most often because ") + reason;
@@ -208,8 +208,8 @@ std::string violations_of(const Plan& plan, std::size_t row, const RowSummary& s
   if (summary.violations == 0) return "";
   // Properties are in the order of their gravity, and later violations often follow from the first.
   const auto occurs = [](std::uint64_t runs) { return runs > 0; };
-  const auto gravest = static_cast<std::size_t>(
-      std::find_if(summary.violated.begin(), summary.violated.end(), occurs) - summary.violated.begin());
+  const auto gravest =
+      static_cast<std::size_t>(std::ranges::find_if(summary.violated, occurs) - summary.violated.begin());
   const std::uint64_t others = summary.violations - summary.violated[gravest];
   const std::string& phrase = plan.rows[row].phrase;
   return text("Unsafe", phrase.empty() ? "" : " with ", phrase, ": ",

@@ -103,8 +103,7 @@ std::string assumed_syncs(const sim::WorldConfig& cluster) {
                                  ? "syncs that take no time"
                                  : text(own.blocking_storage ? "blocking " : "", "syncs of ",
                                         with_tail(own.usual_sync_us(), own.sync_tail()));
-    const auto known =
-        std::find_if(disks.begin(), disks.end(), [&](const auto& disk) { return disk.first == kind; });
+    const auto known = std::ranges::find_if(disks, [&](const auto& disk) { return disk.first == kind; });
     (known == disks.end() ? disks.emplace_back(kind, " on ").second : known->second += '/') +=
         cluster.names.of(node);
   }
@@ -119,7 +118,7 @@ std::string assumed_load(Question question, const Row& row) {
   const auto has_settings = [](const lab::Action& action) {
     return !lab::settings_of_action(action).empty();
   };
-  if (std::any_of(actions.begin(), actions.end(), has_settings))
+  if (std::ranges::any_of(actions, has_settings))
     return "the scenario's actions, which change some of these settings";
   if (plays_actions(question)) return actions.empty() ? "no load" : "the scenario's load and faults";
   if (row.writes_per_second() == 0) return "no other load";
@@ -176,7 +175,7 @@ bool is_refused_by_etcd(const sim::WorldConfig& cluster) {
 bool is_overloaded(const Row& row) {
   const sim::WorldConfig& cluster = row.scenario.cluster;
   const std::vector<raft::NodeId> voters = voters_of(cluster);
-  return std::any_of(voters.begin(), voters.end(), [&](raft::NodeId node) {
+  return std::ranges::any_of(voters, [&](raft::NodeId node) {
     const sim::WorldConfig& own = cluster.of(node);
     return std::max<sim::TimeUs>(own.apply_median_us, own.step_us * std::ssize(voters)) *
                row.writes_per_second() >=
@@ -225,8 +224,7 @@ std::string caveats_of(const Plan& plan, std::size_t row) {
     add("The load is more than a server can handle, so its queue grows for as long as a run lasts.");
   const std::vector<raft::NodeId> voters = voters_of(cluster);
   const auto blocks = [&](raft::NodeId node) { return cluster.of(node).blocking_storage; };
-  if (its.writes_per_second() > 0 && !cluster.has("group_commit") &&
-      std::any_of(voters.begin(), voters.end(), blocks))
+  if (its.writes_per_second() > 0 && !cluster.has("group_commit") && std::ranges::any_of(voters, blocks))
     add(text("This scenario has version ", cluster.version,
              ", whose blocking storage syncs once for each write. Version ", sim::kNewestVersion,
              " commits in groups, as etcd does."));
@@ -234,14 +232,13 @@ std::string caveats_of(const Plan& plan, std::size_t row) {
     return cluster.of(node).shortest_election_us() !=
            cluster.of(its.first_leaders.front()).shortest_election_us();
   };
-  if (!plays_actions(plan.experiment.question) &&
-      std::any_of(its.first_leaders.begin(), its.first_leaders.end(), has_other_timeout))
+  if (!plays_actions(plan.experiment.question) && std::ranges::any_of(its.first_leaders, has_other_timeout))
     add("The first leader is chosen at random, whatever its election timeout; to choose it, give a server a priority.");
   const auto is_elsewhere = [&](raft::NodeId node) {
     return cluster.sites.of(node) != cluster.sites.of(its.first_leaders.front());
   };
   if (plan.experiment.question == Question::Stability && !cluster.sites.empty() &&
-      std::any_of(its.first_leaders.begin(), its.first_leaders.end(), is_elsewhere))
+      std::ranges::any_of(its.first_leaders, is_elsewhere))
     add(text("Runs begin with leaders in different sites, and the clients are in ",
              lab::site_label(cluster.sites.table().names[cluster.sites.of_clients()]), '.'));
   if (syncs_in_lockstep(its))

@@ -40,7 +40,7 @@ Extent extent_of(const Plan& plan, const Results& results, std::size_t metric) {
         values.push_back(value);
     }
     if (values.empty()) continue;
-    std::sort(values.begin(), values.end());
+    std::ranges::sort(values);
     extent.least = std::min(extent.least, values.front());
     extent.most = std::max(extent.most, values.back());
     extent.usual = std::max(extent.usual, values[values.size() - 1 - values.size() / 200]);
@@ -91,8 +91,7 @@ void spread(std::vector<Dot>& dots) {
     counts.at(static_cast<std::size_t>(dot.x / kBin)) += kBin - dot.x % kBin;
     counts.at(static_cast<std::size_t>(dot.x / kBin) + 1) += dot.x % kBin;
   }
-  const std::int64_t densest =
-      std::max<std::int64_t>(*std::max_element(counts.begin(), counts.end()), 12 * kBin);
+  const std::int64_t densest = std::max<std::int64_t>(*std::ranges::max_element(counts), 12 * kBin);
   for (std::size_t run = 0; run < dots.size(); ++run) {
     Dot& dot = dots[run];
     const auto bin = static_cast<std::size_t>(dot.x / kBin);

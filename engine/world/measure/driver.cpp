@@ -27,9 +27,9 @@ void note_violations(const RunRequest& request, const sim::World& world, Sample&
   for (const sim::Violation& violation : world.violations())
     sample.violated |= static_cast<std::uint16_t>(1U << static_cast<unsigned>(violation.property));
   if (request.detail == nullptr || sample.violated == 0) return;
-  const sim::Violation gravest = *std::min_element(
-      world.violations().begin(), world.violations().end(),
-      [](const sim::Violation& a, const sim::Violation& b) { return a.property < b.property; });
+  const sim::Violation gravest = *std::ranges::min_element(
+
+      world.violations(), {}, &sim::Violation::property);
   RunDetail& detail = *request.detail;
   detail.story = base::text("Violates ", describe(gravest.property), ": ", gravest.why, '.',
                             detail.story.empty() ? "" : " ", detail.story);
@@ -118,11 +118,11 @@ raft::NodeId Driver::server_for(const std::string& via) const {
                 servers.begin() + static_cast<std::ptrdiff_t>(request_.seed % servers.size()),
                 servers.end());
   } else {
-    servers.insert(servers.end(), cluster.learners.begin(), cluster.learners.end());
+    servers.append_range(cluster.learners);
     if (via != "nearest")
       std::erase_if(servers, [&](raft::NodeId node) { return world_.name(node) != via; });
   }
-  return *std::min_element(servers.begin(), servers.end(), [&](raft::NodeId a, raft::NodeId b) {
+  return *std::ranges::min_element(servers, [&](raft::NodeId a, raft::NodeId b) {
     return cluster.client_latency_us(a) < cluster.client_latency_us(b);
   });
 }
@@ -161,7 +161,7 @@ Cause Elections::cause() const {
 std::string Elections::story(const sim::World& world) const {
   if (terms_ == 0) return "No server became a candidate.";
   std::vector<raft::NodeId> sorted = rivals_;
-  std::sort(sorted.begin(), sorted.end());
+  std::ranges::sort(sorted);
   std::vector<std::string> rivals;
   rivals.reserve(sorted.size());
   for (const raft::NodeId node : sorted) rivals.push_back(world.name(node));

@@ -175,7 +175,7 @@ std::vector<std::string> built_in_experiments() {
 
 bool takes_field(Question question, std::string_view field) {
   const json::Words fields = fields_of(question);
-  return std::find(fields.begin(), fields.end(), field) != fields.end();
+  return std::ranges::contains(fields, field);
 }
 
 std::string to_json(const Experiment& experiment, bool pretty) {

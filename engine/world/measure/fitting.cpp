@@ -33,7 +33,7 @@ base::Status check_via(const Row& row) {
   for (raft::NodeId node(1); node.value() <= cluster.members; ++node) {
     if (!raft::contains(cluster.spares, node)) known.push_back(cluster.names.of(node));
   }
-  if (via.empty() || std::find(known.begin(), known.end(), via) != known.end()) return {};
+  if (via.empty() || std::ranges::contains(known, via)) return {};
   return base::Error{base::text("via: expected ", base::listed(known, "or"), ", got \"",
                                 base::printable(base::beginning(via, 40)), '"',
                                 json::did_you_mean(via, known))};
@@ -58,7 +58,7 @@ bool is_left_open(const Row& row, std::string_view name) {
     return change && change->name == name && cluster.has("one_value_per_quantity");
   };
   return lab::setting_value(cluster, name) == lab::setting_value(lab::default_cluster(), name) &&
-         std::none_of(row.changes.begin(), row.changes.end(), sets_it);
+         std::ranges::none_of(row.changes, sets_it);
 }
 
 // A minute, or less if that would be over 60,000 writes. REQUIRES: the row has a load.

@@ -110,7 +110,7 @@ void note_reply(const RunRequest& request, const Driver& driver, const RequestWa
   const bool has_parts = done.attempts == 1 && request.row.writes_per_second() == 0 &&
                          (request.row.options.via.empty() || done.at == driver.world().leader());
   const RequestParts parts = has_parts ? watch.parts() : RequestParts{};
-  const auto largest = std::max_element(parts.begin(), parts.end()) - parts.begin();
+  const auto largest = std::ranges::max_element(parts) - parts.begin();
   sample.values[metric] = done.done_us - done.sent_us;
   sample.causes[metric] = has_parts ? static_cast<Cause>(static_cast<int>(Cause::Network) + largest)
                           : done.attempts > 1 ? Cause::Retry
@@ -180,7 +180,7 @@ void set_leases(sim::WorldConfig& cluster, bool on) {
 // A leader has a lease only with `lease_reads` and CheckQuorum, and then it never uses ReadIndex.
 bool serves_as_asked(const sim::WorldConfig& cluster, std::size_t metric) {
   const std::vector<raft::NodeId> voters = voters_of(cluster);
-  return std::all_of(voters.begin(), voters.end(), [&](raft::NodeId voter) {
+  return std::ranges::all_of(voters, [&](raft::NodeId voter) {
     return metric == kLeaseRead ? lab::may_hold_lease(cluster, voter) : !cluster.of(voter).lease_reads;
   });
 }

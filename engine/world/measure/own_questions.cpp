@@ -102,10 +102,9 @@ bool has_started(const sim::World& world) {
   using Kind = sim::Command::Kind;
   constexpr std::array kHarmless{Kind::Timeout, Kind::Put,  Kind::Delete,
                                  Kind::Swap,    Kind::Read, Kind::Load};
-  return world.leader() != raft::kNone ||
-         std::any_of(world.events().begin(), world.events().end(), [&](const sim::Event& event) {
+  return world.leader() != raft::kNone || std::ranges::any_of(world.events(), [&](const sim::Event& event) {
            return event.kind == sim::Event::Kind::Acted &&
-                  std::count(kHarmless.begin(), kHarmless.end(), event.command->kind) == 0;
+                  !std::ranges::contains(kHarmless, event.command->kind);
          });
 }
 

@@ -67,18 +67,16 @@ base::Result<Row> row_of(const Experiment& experiment, const Variant& variant) {
   }
   const auto changes = lab::parse_setting_changes(lines, experiment.scenario.cluster);
   if (!changes) return changes.error();
-  if (std::any_of(changes->begin(), changes->end(),
-                  [](const lab::SettingChange& one) { return one.name == "seed"; }))
+  if (std::ranges::contains(*changes, "seed", &lab::SettingChange::name))
     return base::Error{"seed: every run has its own, and all variants use the same ones"};
   auto resolved = cluster_of_variant(experiment.scenario.cluster, *changes);
   if (!resolved) return resolved.error();
   row.scenario = lab::with_cluster(lab::script_of(experiment.scenario), std::move(resolved->cluster));
-  row.scenario.warnings.insert(row.scenario.warnings.end(), resolved->warnings.begin(),
-                               resolved->warnings.end());
+  row.scenario.warnings.append_range(resolved->warnings);
   if (plays_actions(experiment.question)) {
     const auto overridden = lab::check_against_actions(row.scenario, *changes);
     if (!overridden) return overridden.error();
-    row.scenario.warnings.insert(row.scenario.warnings.end(), overridden->begin(), overridden->end());
+    row.scenario.warnings.append_range(*overridden);
   }
   row.scenario.expectations.clear();
   row.scenario.moments.clear();
@@ -145,7 +143,7 @@ base::Result<std::optional<lab::Trigger>> condition_of(const char* field, const 
                                                        const lab::Scenario& scenario) {
   if (text.empty()) return std::optional<lab::Trigger>();
   const json::Words events = lab::trigger_names();
-  const bool is_event = std::find(events.begin(), events.end(), text) != events.end();
+  const bool is_event = std::ranges::contains(events, text);
   if (!is_event && !text.starts_with('{')) {
     auto predicate = lab::Predicate::parse(text, lab::most_servers(scenario), scenario.cluster.names);
     if (predicate)
@@ -170,8 +168,9 @@ base::Status read_conditions(Plan& plan) {
   const Experiment& experiment = plan.experiment;
   if (!plays_actions(experiment.question)) return {};
   // A server that only some variants have is a mistake in the others.
-  const Row& smallest = *std::min_element(
-      plan.rows.begin(), plan.rows.end(),
+  const Row& smallest = *std::ranges::min_element(
+
+      plan.rows,
       [](const Row& a, const Row& b) { return a.scenario.cluster.members < b.scenario.cluster.members; });
   const auto read = [&](const char* field, const std::string& text, bool is_needed,
                         std::optional<lab::Trigger>& into) -> base::Status {
@@ -196,12 +195,11 @@ void note_warnings(const Row& row, std::vector<std::string>& warnings) {
   std::vector<std::string> general = row.scenario.warnings;
   general.push_back(lab::preset_caveat(row.scenario.cluster));
   for (std::string& text : general) {
-    if (!text.empty() && std::count(warnings.begin(), warnings.end(), text) == 0)
-      warnings.push_back(std::move(text));
+    if (!text.empty() && !std::ranges::contains(warnings, text)) warnings.push_back(std::move(text));
   }
   for (const lab::SettingWarning& warning : lab::setting_warnings(row.scenario.cluster)) {
     const auto is_same = [&](const std::string& known) { return known.ends_with(warning.text); };
-    if (std::none_of(warnings.begin(), warnings.end(), is_same))
+    if (std::ranges::none_of(warnings, is_same))
       warnings.push_back((row.phrase.empty() ? warning.name : row.phrase) + ": " + warning.text);
   }
 }

@@ -12,14 +12,13 @@ void Results::add(std::uint64_t first, std::vector<Sample> samples) {
     if (samples_.empty()) {
       samples_ = std::move(next.mapped());
     } else {
-      samples_.insert(samples_.end(), next.mapped().begin(), next.mapped().end());
+      samples_.append_range(next.mapped());
     }
   }
 }
 
 bool Results::has_violations() const {
-  return std::any_of(samples_.begin(), samples_.end(),
-                     [](const Sample& sample) { return sample.violated != 0; });
+  return std::ranges::any_of(samples_, [](const Sample& sample) { return sample.violated != 0; });
 }
 
 }  // namespace raftarium::measure

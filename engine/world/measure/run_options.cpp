@@ -17,7 +17,7 @@ bool is_run_option(std::string_view name) {
 
 std::string option_name_in(std::string_view change) {
   std::string name(base::trimmed(change.substr(0, change.find('='))));
-  std::replace(name.begin(), name.end(), '-', '_');
+  std::ranges::replace(name, '-', '_');
   return name;
 }
 

@@ -89,8 +89,8 @@ std::vector<Sample> play_runs(const Plan& plan, std::uint64_t first, std::uint64
 
 std::uint64_t runs_in_a_batch(const Plan& plan) {
   const Question question = plan.experiment.question;
-  const bool has_load = std::any_of(plan.rows.begin(), plan.rows.end(),
-                                    [](const Row& row) { return row.writes_per_second() > 0; });
+  const bool has_load =
+      std::ranges::any_of(plan.rows, [](const Row& row) { return row.writes_per_second() > 0; });
   const std::uint64_t samples = has_load || plays_actions(question) ? 2 : 40;
   return std::max<std::uint64_t>(1, samples / plan.rows.size());
 }

@@ -19,7 +19,7 @@ namespace {
 using Spans = std::vector<std::pair<sim::TimeUs, sim::TimeUs>>;  // from, until
 
 sim::TimeUs covered_us(Spans spans) {
-  std::sort(spans.begin(), spans.end());
+  std::ranges::sort(spans);
   sim::TimeUs sum_us = 0;
   sim::TimeUs reached_us = 0;
   for (const auto& [from_us, until_us] : spans) {
@@ -190,7 +190,7 @@ Sample run_stability(const RunRequest& request) {
     return writes.ended == sent;
   });
   writes.end_wait();
-  if (stalls_count) without_writes.insert(without_writes.end(), writes.stalls.begin(), writes.stalls.end());
+  if (stalls_count) without_writes.append_range(writes.stalls);
   Spans::value_type longest{};
   for (const auto& stall : writes.stalls) {
     if (stall.second - stall.first > longest.second - longest.first) longest = stall;

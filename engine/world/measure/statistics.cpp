@@ -64,7 +64,7 @@ Summary summary_of(const Results& results, std::size_t row, std::size_t metric) 
       if (values.back() != 0) ++summary.nonzero;
     }
   }
-  std::sort(values.begin(), values.end());
+  std::ranges::sort(values);
   for (std::size_t i = 0; i < kPercentiles.size(); ++i)
     summary.percentiles[i] = percentile_of(values, kPercentiles[i]);
   summary.min = values.front();

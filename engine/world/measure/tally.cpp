@@ -10,7 +10,7 @@ namespace {
 std::int64_t& writes_with(sim::TimeUs latency_us, Tally& tally) {
   auto& all = tally.latencies;
   const auto at =
-      std::partition_point(all.begin(), all.end(), [&](const auto& one) { return one.first < latency_us; });
+      std::ranges::partition_point(all, [&](const auto& one) { return one.first < latency_us; });
   return (at != all.end() && at->first == latency_us ? at : all.emplace(at, latency_us, 0))->second;
 }
 
@@ -41,9 +41,7 @@ std::int64_t Tally::acknowledged() const {
 
 sim::TimeUs Tally::latency_us(std::int64_t percent) const {
   std::int64_t left = (acknowledged() * percent + 99) / 100;
-  return std::find_if(latencies.begin(), latencies.end(),
-                      [&](const auto& one) { return (left -= one.second) <= 0; })
-      ->first;
+  return std::ranges::find_if(latencies, [&](const auto& one) { return (left -= one.second) <= 0; })->first;
 }
 
 }  // namespace raftarium::measure

@@ -28,7 +28,7 @@ Loss loss_of_sites(const sim::WorldConfig& cluster, const std::vector<std::size_
     labels.emplace_back(lab::site_label(cluster.sites.table().names[site]));
   loss.label = base::listed(labels);
   for (raft::NodeId node(1); node.value() <= cluster.members; ++node) {
-    if (std::find(sites.begin(), sites.end(), cluster.sites.of(node)) == sites.end()) continue;
+    if (!std::ranges::contains(sites, cluster.sites.of(node))) continue;
     loss.servers.push_back(node);
     if (raft::contains(voters, node)) --loss.voters_left;
   }

@@ -22,8 +22,7 @@ using SettingChanges = std::vector<SettingChange>;
 SettingChanges settings_of_variant(const Variant& variant, const sim::WorldConfig& cluster) {
   SettingChanges all;
   for (const std::string& line : variant.changes) {
-    if (const auto changes = lab::parse_setting_changes(line, cluster))
-      all.insert(all.end(), changes->begin(), changes->end());
+    if (const auto changes = lab::parse_setting_changes(line, cluster)) all.append_range(*changes);
   }
   return all;
 }
@@ -41,9 +40,8 @@ const SettingChange* find_overriding(std::span<const SettingChange> changes, con
 }
 
 bool has_change(std::span<const SettingChange> changes, std::string_view name) {
-  return std::any_of(changes.begin(), changes.end(), [&](const SettingChange& one) {
-    return one.name == name && one.server == raft::kNone;
-  });
+  return std::ranges::any_of(
+      changes, [&](const SettingChange& one) { return one.name == name && one.server == raft::kNone; });
 }
 
 // Whether the variant's changes would undo `given`, which takes precedence over them.
@@ -97,7 +95,7 @@ void keep_client_defaults(std::span<const SettingChange> given, Experiment& expe
   for (const char* name : {"request_timeout", "request_deadline"}) {
     const std::string value = lab::setting_value(cluster, name);
     const auto is_typed = [&](const SettingChange& one) { return one.name == name && !one.of_preset; };
-    if (plays_actions(experiment.question) || std::none_of(given.begin(), given.end(), is_typed) ||
+    if (plays_actions(experiment.question) || std::ranges::none_of(given, is_typed) ||
         value != lab::setting_value(lab::default_cluster(), name))
       continue;
     if (experiment.variants.empty()) experiment.variants.emplace_back();
@@ -171,7 +169,7 @@ base::Result<std::vector<Variant>> variants_of(std::span<const std::string> swee
   std::vector<std::string_view> names;
   for (const std::string_view sweep : sweeps) {
     const std::string_view name = base::trimmed(sweep.substr(0, sweep.find('=')), " ");
-    if (std::find(names.begin(), names.end(), name) != names.end())
+    if (std::ranges::contains(names, name))
       return base::Error{base::text(base::printable(name), ": expected one list of values, got two")};
     names.push_back(name);
     const auto values = values_of_sweep(sweep);
@@ -190,11 +188,10 @@ base::Result<std::vector<Variant>> variants_of(std::span<const std::string> swee
 
 bool varies_option(const Experiment& experiment, std::string_view name) {
   const auto sets_it = [&](const Variant& variant) {
-    return std::any_of(variant.changes.begin(), variant.changes.end(),
-                       [&](const std::string& change) { return option_name_in(change) == name; });
+    return std::ranges::any_of(variant.changes,
+                               [&](const std::string& change) { return option_name_in(change) == name; });
   };
-  return !experiment.variants.empty() &&
-         std::all_of(experiment.variants.begin(), experiment.variants.end(), sets_it);
+  return !experiment.variants.empty() && std::ranges::all_of(experiment.variants, sets_it);
 }
 
 base::Result<lab::ResolvedCluster> cluster_of_variant(const sim::WorldConfig& cluster,
@@ -244,7 +241,7 @@ base::Status keep_given_settings(const sim::WorldConfig& before, std::span<const
       const auto is_it = [&](const SettingChange& own) {
         return own.name == change.name && own.server == change.server;
       };
-      if (std::any_of(kept.begin(), kept.end(), is_it)) continue;
+      if (std::ranges::any_of(kept, is_it)) continue;
       variant.changes.push_back(
           base::text(change.server == raft::kNone ? "" : sim::name(change.server) + '.', change.name, '=',
                      change.value));

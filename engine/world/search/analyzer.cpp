@@ -52,7 +52,7 @@ struct Vocabulary {
 
   void add_synonym(std::string_view name, std::string& term, Stemmer& stemmer) {
     const std::vector<Word> parts = split_words(name);
-    Synonym synonym{{}, name.find('"') != name.npos, {}};
+    Synonym synonym{{}, name.contains('"'), {}};
     std::string joined;
     for (const Word& part : parts) {
       synonym.words.push_back(synonym.is_exact ? part.text : stemmer.stem(part.text));
@@ -190,7 +190,7 @@ std::vector<Token> tokens_of(const std::vector<Word>& words) {
 
 bool is_question(std::string_view text) {
   const std::vector<Word> words = split_words(text);
-  return text.find('?') != text.npos ||
+  return text.contains('?') ||
          (words.size() > 1 && vocabulary().question_words.contains(words.front().text));
 }
 

@@ -81,8 +81,7 @@ void add_gallery(std::vector<Item>& items) {
                      {entry.name},
                      base::text("open ", kind, ' ', entry.line, ' ', entry.group, ' ', entry.text)});
     for (const GalleryTopic& topic : kGalleryTopics) {
-      if (topic.names.find(' ' + entry.name + ' ') != topic.names.npos)
-        items.back().other_titles.emplace_back(topic.title);
+      if (topic.names.contains(' ' + entry.name + ' ')) items.back().other_titles.emplace_back(topic.title);
     }
   }
 }
@@ -138,7 +137,7 @@ void add_commands(std::vector<Item>& items) {
     std::string_view names = cut_at(row, '|');
     const std::string purpose = without_links(base::trimmed(cut_at(row, '|')));
     const char* use =
-        names.find(',') == names.npos ? "Run it in a terminal to " : "One of the terminal's commands that ";
+        !names.contains(',') ? "Run it in a terminal to " : "One of the terminal's commands that ";
     while (!names.empty()) {
       const std::string name(base::trimmed(cut_at(names, ','), " `"));
       items.push_back({Kind::Command,

@@ -18,7 +18,7 @@ std::vector<Document> built_in_documents() {
   for (const Item& item : built_in_items()) {
     documents.push_back({{item.title}, item.keywords, item.text});
     std::vector<std::string>& titles = documents.back().titles;
-    titles.insert(titles.end(), item.other_titles.begin(), item.other_titles.end());
+    titles.append_range(item.other_titles);
   }
   return documents;
 }
@@ -91,9 +91,8 @@ bool has_typed_words(std::string_view text, std::string_view query) {
     if (words[i].continues) words[i - 1].text += words[i].text;
   }
   const std::vector<Word> wanted = split_words(query);
-  return std::all_of(wanted.begin(), wanted.end(), [&](const Word& typed) {
-    return std::any_of(words.begin(), words.end(),
-                       [&](const Word& word) { return word.text.starts_with(typed.text); });
+  return std::ranges::all_of(wanted, [&](const Word& typed) {
+    return std::ranges::any_of(words, [&](const Word& word) { return word.text.starts_with(typed.text); });
   });
 }
 

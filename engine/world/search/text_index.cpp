@@ -230,9 +230,8 @@ std::int64_t TextIndex::overlap(const Query& query, const Title& title) const {
   const std::int64_t mass = (100 - kTitleShare) * query.mass + kTitleShare * title.mass;
   const std::int64_t words = std::min(kFullScore, 100 * kFullScore * shared / mass);
   if (query.pairs.empty()) return words;
-  const auto pairs = std::count_if(query.pairs.begin(), query.pairs.end(), [&](const Pair& pair) {
-    return std::find(title.pairs.begin(), title.pairs.end(), pair) != title.pairs.end();
-  });
+  const auto pairs = std::ranges::count_if(
+      query.pairs, [&](const Pair& pair) { return std::ranges::contains(title.pairs, pair); });
   return (words * (100 - kPairShare) + kPairShare * kFullScore * pairs / std::ssize(query.pairs)) / 100;
 }
 

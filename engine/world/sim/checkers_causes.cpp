@@ -36,7 +36,7 @@ std::string what_is_missing(const Departure& departure) {
 
 void Checkers::hit(KnownBug bug, raft::NodeId node, TimeUs now_us) {
   const auto is_it = [&](const KnownBugHit& known) { return known.bug == bug; };
-  if (!is_fixed(bug, fixes_) && std::none_of(known_bugs_.begin(), known_bugs_.end(), is_it))
+  if (!is_fixed(bug, fixes_) && std::ranges::none_of(known_bugs_, is_it))
     known_bugs_.push_back({bug, now_us, node});
 }
 

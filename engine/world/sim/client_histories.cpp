@@ -42,7 +42,7 @@ LinearizabilityVerdict check_client_histories(const World& world, std::uint64_t 
     const auto has_entry = [&](const std::vector<raft::Term>& log) {
       return at < log.size() && log[at] == term;
     };
-    if (!term || std::none_of(config.logs.begin(), config.logs.end(), has_entry)) break;
+    if (!term || std::ranges::none_of(config.logs, has_entry)) break;
     const kv::Command write = initial_write(*term, at + 1);
     history.push_back({.kind = Operation::Kind::Write,
                        .key = write.key,
@@ -60,8 +60,7 @@ std::vector<Violation> all_violations(const World& world) {
   const auto has_seen_it = [&](const Request& request) {
     return (request.is_read() || request.is_conditional()) && request.done_event >= all.front().event;
   };
-  if (all.empty() || std::any_of(all.begin(), all.end(), is_of_order) ||
-      std::none_of(requests.begin(), requests.end(), has_seen_it))
+  if (all.empty() || std::ranges::any_of(all, is_of_order) || std::ranges::none_of(requests, has_seen_it))
     return all;
   const auto verdict = check_client_histories(world, requests.size() + kSpareStates);
   if (verdict.kind == LinearizabilityVerdict::Kind::Broken)

@@ -471,8 +471,8 @@ ActionRow make_row(Kind kind) {
 
 const Field& field_named(Kind kind, std::string_view name) {
   const auto& fields = fields_of(kind);
-  const auto has = std::find_if(fields.begin(), fields.end(),
-                                [&](const ActionField& field) { return field.field->name == name; });
+  const auto has =
+      std::ranges::find_if(fields, [&](const ActionField& field) { return field.field->name == name; });
   CHECK(has != fields.end(), "the words of ", describe(kind), " speak of a field ", name,
         ", which it lacks");
   return *has->field;

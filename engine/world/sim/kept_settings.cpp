@@ -44,8 +44,8 @@ void keep(Command& command, const ActionField& has) { command.kept |= kept_bit(c
 
 bool keeps_main_setting(const Command& command) {
   const auto& fields = fields_of(command.kind);
-  return std::any_of(fields.begin(), fields.end(),
-                     [&](const ActionField& has) { return keeps(command, has) && has.brief == nullptr; });
+  return std::ranges::any_of(
+      fields, [&](const ActionField& has) { return keeps(command, has) && has.brief == nullptr; });
 }
 
 std::string changed_settings(const Command& command) {

@@ -30,7 +30,7 @@ base::Status check_retry(const World& world, std::uint64_t request,
   if (world.now_us() >= sent.sent_us + world.config().request_deadline_us)
     return base::Error{"the deadline of " + which + " has passed"};
   const auto is_its_own = [&](const ClientMessage& message) { return message.request == request; };
-  if (sent.has_answer() || std::any_of(in_flight.begin(), in_flight.end(), is_its_own))
+  if (sent.has_answer() || std::ranges::any_of(in_flight, is_its_own))
     return base::Error{which + " or its reply is still in flight"};
   return {};
 }
@@ -40,7 +40,7 @@ std::vector<ClientMessage> World::client_messages() const {
   for (const Due& due : agenda_.others()) {
     if (const auto message = clients_.in_flight(*this, due)) messages.push_back(*message);
   }
-  std::sort(messages.begin(), messages.end());
+  std::ranges::sort(messages);
   messages.erase(std::unique(messages.begin(), messages.end()), messages.end());
   return messages;
 }
@@ -50,7 +50,7 @@ base::Status World::check_client_message(const Command& command) const {
     return base::Error{R"(expected one of "message", "request" and "reply", got several)"};
   const ClientMessage message = client_message_of(command);
   const std::vector<ClientMessage> in_flight = client_messages();
-  if (std::binary_search(in_flight.begin(), in_flight.end(), message)) return {};
+  if (std::ranges::binary_search(in_flight, message)) return {};
   return base::Error{base::text(message.is_reply ? "the reply to " : "", "request ", message.request,
                                 " is not in flight")};
 }
@@ -59,8 +59,7 @@ base::Status World::check_move(const Command& command) const {
   using Kind = Command::Kind;
   if (command.kind == Kind::DropAll) {
     const auto is_under_way = [&](const auto& flight) { return !has_arrived(flight.second); };
-    if (std::any_of(flights().begin(), flights().end(), is_under_way) || !client_messages().empty())
-      return {};
+    if (std::ranges::any_of(flights(), is_under_way) || !client_messages().empty()) return {};
     return base::Error{"no message is in flight"};
   }
   if (command.kind == Kind::Retry) return check_retry(*this, command.request, client_messages());

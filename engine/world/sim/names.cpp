@@ -69,7 +69,7 @@ std::span<const std::string> Names::given() const {
 bool Names::operator==(const Names& other) const {
   const std::span<const std::string> ours = given();
   const std::span<const std::string> theirs = other.given();
-  return std::equal(ours.begin(), ours.end(), theirs.begin(), theirs.end());
+  return std::ranges::equal(ours, theirs);
 }
 
 bool is_name_byte(char byte) {

@@ -26,8 +26,7 @@ std::optional<std::int64_t> new_value(const Command& command, std::size_t field)
 
 void set_new_value(Command& command, std::size_t field, std::int64_t value) {
   auto& all = command.settings;
-  const auto at =
-      std::find_if(all.begin(), all.end(), [&](const NewSetting& one) { return one.field >= field; });
+  const auto at = std::ranges::find_if(all, [&](const NewSetting& one) { return one.field >= field; });
   if (at != all.end() && at->field == field) {
     at->value = value;
   } else {
@@ -112,8 +111,7 @@ std::span<const Field> new_setting_fields() {
 
 const Field& new_setting_field(std::string_view name) {
   const auto all = new_setting_fields();
-  const auto found =
-      std::find_if(all.begin(), all.end(), [&](const Field& field) { return field.name == name; });
+  const auto found = std::ranges::find(all, name, &Field::name);
   CHECK(found != all.end(), "a server has no setting ", name);
   return *found;
 }
@@ -136,8 +134,9 @@ std::string describe(const std::vector<NewSetting>& changes) {
 }
 
 bool names_setting(const Command& configure, std::string_view field) {
-  return std::any_of(configure.settings.begin(), configure.settings.end(),
-                     [&](const NewSetting& one) { return new_setting_fields()[one.field].name == field; });
+  return std::ranges::any_of(configure.settings, [&](const NewSetting& one) {
+    return new_setting_fields()[one.field].name == field;
+  });
 }
 
 base::Status apply_settings(const Command& configure, WorldConfig& server) {

@@ -112,7 +112,7 @@ bool World::hand_leadership_on(OperatorTask& operation, NodeId from) {
   const auto rank = [&](NodeId voter) {
     return std::pair(planned.has(voter), node.match(voter).value_or(raft::Index()));
   };
-  std::stable_sort(heirs.begin(), heirs.end(), [&](NodeId a, NodeId b) { return rank(b) < rank(a); });
+  std::ranges::stable_sort(heirs, [&](NodeId a, NodeId b) { return rank(b) < rank(a); });
   attempt(operation,
           {.kind = Command::Kind::Transfer, .node = from, .peer = heirs[operation.attempts % heirs.size()]},
           operation.command.kind == Command::Kind::RemoveServer ? TransferReason::Removal

@@ -30,7 +30,7 @@ std::vector<UnfinishedOperation> World::unfinished_operations() const {
   std::vector<UnfinishedOperation> all = failed_operations_;
   const auto add = [&](std::uint32_t action, std::string why) {
     const auto is_it = [&](const UnfinishedOperation& listed) { return listed.action == action; };
-    if (action != 0 && std::none_of(all.begin(), all.end(), is_it)) all.push_back({action, std::move(why)});
+    if (action != 0 && std::ranges::none_of(all, is_it)) all.push_back({action, std::move(why)});
   };
   for (const std::vector<OperatorTask>& queue : operations_) {
     if (queue.empty()) continue;

@@ -69,7 +69,7 @@ World::Health World::health(NodeId node) const {
 bool World::has_working_majority(const raft::ConfState& configuration) const {
   const auto runs = [&](NodeId node) { return is_member(node) && process(node) == ProcessState::Running; };
   const std::vector<NodeId> all = members();
-  return std::any_of(all.begin(), all.end(), [&](NodeId voter) {
+  return std::ranges::any_of(all, [&](NodeId voter) {
     const auto replies = [&](NodeId other) {
       return runs(other) && network().delivers_both_ways(voter, other);
     };

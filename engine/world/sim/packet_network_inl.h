@@ -264,7 +264,7 @@ void PacketNetwork<Payload>::change(Host& host, const Command& command) {
 template <class Payload>
 bool PacketNetwork<Payload>::ends_delay(const Command& command, TimeUs now_us) const {
   if (policy_.delays != NetworkPolicy::Delays::End) return false;
-  return std::any_of(packets_.begin(), packets_.end(), [&](const auto& item) {
+  return std::ranges::any_of(packets_, [&](const auto& item) {
     const Packet<Payload>& packet = item.second;
     const bool is_delayed = packet.own_us > packet.planned_us && packet.deliver_us > now_us;
     return is_delayed && heals(command, packet.from(), packet.to());
@@ -279,8 +279,8 @@ void PacketNetwork<Payload>::unclog(Host& host) {
     if (const auto at = packets_.find(id); at != packets_.end()) waiting.push_back(&at->second);
   }
   if (policy_.as_first_check) {
-    std::stable_sort(waiting.begin(), waiting.end(),
-                     [&](const Payload* a, const Payload* b) { return position_of(*a) < position_of(*b); });
+    std::ranges::stable_sort(
+        waiting, [&](const Payload* a, const Payload* b) { return position_of(*a) < position_of(*b); });
     for (Packet<Payload>* packet : waiting) reschedule(host, *packet, host.now_us());
     return;
   }

@@ -39,7 +39,7 @@ void PlaceLog::move_to(TimeUs time_us) {
 void PlaceLog::note_event(TimeUs time_us, const Place& event) {
   move_to(time_us);
   current_ = event;
-  const auto before = std::find_if(latest_.begin(), latest_.end(), same_kind_as(event));
+  const auto before = std::ranges::find_if(latest_, same_kind_as(event));
   if (before == latest_.end()) return latest_.push_back(event);
   current_.nth = before->nth = std::max(before->nth + 1, event.nth);
 }
@@ -53,7 +53,7 @@ bool PlaceLog::has_reached(TimeUs time_us, const Place& place) const {
   const Place now = current(time_us);
   if (now.after_actions(place.actions) == place) return now.actions >= place.actions;
   if (place.is_start() || now.is_start()) return place.is_start();
-  const auto latest = std::find_if(latest_.begin(), latest_.end(), same_kind_as(place));
+  const auto latest = std::ranges::find_if(latest_, same_kind_as(place));
   return latest != latest_.end() && latest->nth >= place.nth;
 }
 
@@ -64,7 +64,7 @@ void World::schedule(TimeUs time_us, const Place& place, const Command& command,
     return std::tuple(a.time_us, !a.place.is_start(), a.action) >
            std::tuple(b.time_us, !b.place.is_start(), b.action);
   };
-  placed_.insert(std::lower_bound(placed_.begin(), placed_.end(), placed, is_later), placed);
+  placed_.insert(std::ranges::lower_bound(placed_, placed, is_later), placed);
 }
 
 std::uint32_t World::first_action_due(TimeUs time_us) const {

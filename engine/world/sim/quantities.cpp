@@ -38,7 +38,7 @@ base::Status settle_quantities(const std::function<bool(std::string_view field)>
 }
 
 bool is_replaced(std::string_view field, const WorldConfig& config) {
-  return std::any_of(kQuantities.begin(), kQuantities.end(), [&](const Quantity& quantity) {
+  return std::ranges::any_of(kQuantities, [&](const Quantity& quantity) {
     return quantity.is_plain(field) && config.*quantity.median.place > 0;
   });
 }

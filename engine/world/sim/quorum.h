@@ -13,7 +13,7 @@ namespace raftarium::sim {
 template <class Has>
 bool is_quorum(const raft::ConfState& configuration, const Has& has) {
   const auto majority = [&](const std::vector<raft::NodeId>& voters) {
-    const auto having = std::count_if(voters.begin(), voters.end(), has);
+    const auto having = std::ranges::count_if(voters, has);
     return voters.empty() || 2 * static_cast<std::size_t>(having) > voters.size();
   };
   return majority(configuration.voters) && majority(configuration.voters_outgoing);

@@ -10,7 +10,7 @@ namespace raftarium::sim {
 namespace {
 
 const DurableFirst& rule_for(Outgoing outgoing, raft::MessageType type = {}) {
-  const auto rule = std::find_if(kDurableFirst.begin(), kDurableFirst.end(), [&](const DurableFirst& row) {
+  const auto rule = std::ranges::find_if(kDurableFirst, [&](const DurableFirst& row) {
     return row.outgoing == outgoing && (outgoing != Outgoing::Message || row.types.contains(type));
   });
   CHECK(rule != kDurableFirst.end(), "no rule says what must be durable before ", raft::describe(type));

@@ -35,8 +35,7 @@ TimeUs choose_tick(const ElectionTimeout& election, TimeUs heartbeat_us) {
 // Sets the setting `name`, which counts ticks, to `time_us`. Returns what prevents that, or an empty text.
 std::string set_ticks(std::string_view name, TimeUs time_us, bool has_tick, WorldConfig& config) {
   const auto all = settings();
-  const auto setting =
-      std::find_if(all.begin(), all.end(), [&](const Setting& known) { return known.name == name; });
+  const auto setting = std::ranges::find(all, name, &Setting::name);
   CHECK(setting != all.end(), "no setting counts these ticks");
   const TimeUs tick_us = config.tick_us;
   const std::int64_t ticks = time_us / tick_us;

@@ -37,8 +37,8 @@ std::vector<Violation> gravest_first(std::vector<Violation> violations) {
 }
 
 void Violations::add(Violation violation) {
-  const auto known = std::find_if(all_.begin(), all_.end(),
-                                  [&](const Violation& before) { return are_the_same(before, violation); });
+  const auto known =
+      std::ranges::find_if(all_, [&](const Violation& before) { return are_the_same(before, violation); });
   if (known != all_.end()) {
     known->last_us = violation.time_us;
     known->last_event = violation.event;

@@ -58,8 +58,7 @@ Commits highest_commits(const Table& table) {
   std::vector<std::string> obstacles(tree.size());
   for (LogId entry = 1; entry < tree.size(); ++entry)
     obstacles[entry] = obstacle_to_commit(table, tree, entry);
-  const auto unknown = static_cast<std::size_t>(
-      std::count_if(table.rows.begin(), table.rows.end(), [](const Row& row) { return row.unknown; }));
+  const auto unknown = static_cast<std::size_t>(std::ranges::count_if(table.rows, &Row::unknown));
   Commits commits{
       .exact = unknown == 0,
       .why =

@@ -16,7 +16,7 @@ Cell cell_at(std::size_t row, std::size_t position) { return {row, raft::Index(p
 void examine_row(const Table& table, std::size_t row, std::vector<Contradiction>& found) {
   const Row& server = table.rows[row];
   const std::vector<raft::Term>& log = server.log;
-  const auto hole = static_cast<std::size_t>(std::find(log.begin(), log.end(), raft::Term()) - log.begin());
+  const auto hole = static_cast<std::size_t>(std::ranges::find(log, raft::Term()) - log.begin());
   if (hole < log.size()) {
     found.push_back(
         {"Logs have no holes (§5.3)",

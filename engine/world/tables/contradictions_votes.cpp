@@ -25,23 +25,22 @@ struct HeldLog {
 using HeldLogs = std::vector<HeldLog>;
 
 bool needs_more_entries(const HeldLogs& held) {
-  return std::any_of(held.begin(), held.end(), [](const HeldLog& one) { return one.at_least != one.log; });
+  return std::ranges::any_of(held, [](const HeldLog& one) { return one.at_least != one.log; });
 }
 
 // Whether each log of `fewer` has its own log in `more` that asks for as much.
 bool includes(const HeldLogs& more, const HeldLogs& fewer) {
-  return fewer.size() <= more.size() && std::all_of(fewer.begin(), fewer.end(), [&](const HeldLog& one) {
+  return fewer.size() <= more.size() && std::ranges::all_of(fewer, [&](const HeldLog& one) {
            const auto covers = [&](const HeldLog& other) {
              return other.log == one.log && other.at_least >= one.at_least;
            };
-           return std::count_if(fewer.begin(), fewer.end(), covers) <=
-                  std::count_if(more.begin(), more.end(), covers);
+           return std::ranges::count_if(fewer, covers) <= std::ranges::count_if(more, covers);
          });
 }
 
 // Keeps only the cases that ask for least. Returns false if `held` is not one of them.
 bool add_case(std::vector<HeldLogs>& cases, HeldLogs held) {
-  if (std::any_of(cases.begin(), cases.end(), [&](const HeldLogs& other) { return includes(held, other); }))
+  if (std::ranges::any_of(cases, [&](const HeldLogs& other) { return includes(held, other); }))
     return false;
   std::erase_if(cases, [&](const HeldLogs& other) { return includes(other, held); });
   cases.push_back(std::move(held));
@@ -110,10 +109,9 @@ Contradiction lost_election(const Table& table, const LogTree& tree, const Perio
     const auto is_copy = [&](const HeldLog& other) {
       return &other != &held && tree.is_prefix(held.log, other.log);
     };
-    has_copies = has_copies || std::any_of(ahead.begin(), ahead.end(), is_copy);
+    has_copies = has_copies || std::ranges::any_of(ahead, is_copy);
     const Cell cell{held.row, tree.entry(held.log).index};
-    if (std::find(found.cells.begin(), found.cells.end(), cell) == found.cells.end())
-      found.cells.push_back(cell);
+    if (!std::ranges::contains(found.cells, cell)) found.cells.push_back(cell);
     logs.push_back(base::text(entry_in_words(tree.entry(held.log)), " (",
                               held.elected_in.is_zero()
                                   ? "see " + table.name(held.row)
@@ -160,8 +158,8 @@ std::optional<Contradiction> impossible_election(const Table& table) {
     for (HeldLogs& held : std::exchange(cases, {})) {
       std::erase_if(held, [&](const HeldLog& one) { return tree.is_prefix(one.log, period.tip); });
       // No earlier leader can make an entry that is as recent as one of this term.
-      if (std::any_of(held.begin(), held.end(),
-                      [&](const HeldLog& one) { return tree.entry(one.at_least).term >= period.first; }))
+      if (std::ranges::any_of(
+              held, [&](const HeldLog& one) { return tree.entry(one.at_least).term >= period.first; }))
         continue;
       HeldLogs ahead = held;
       std::erase_if(ahead, [&](const HeldLog& one) { return one.at_least <= period.base; });

@@ -81,7 +81,7 @@ class HistorySearch::Stages {
     const auto holds = [&](const lab::Expectation& expectation) {
       return expectation.predicate.holds(world) != (expectation.kind == lab::Expectation::Kind::Never);
     };
-    if (!std::all_of(scenario_->expectations.begin(), scenario_->expectations.end(), holds))
+    if (!std::ranges::all_of(scenario_->expectations, holds))
       return give_up("one plan is played, and the engine ended with other logs");
     is_done_ = true;
     if (is_enlarged()) {
@@ -93,8 +93,8 @@ class HistorySearch::Stages {
     result_.possible = true;
     result_.why =
         "The engine has played a history that leads to these logs and terms. No other state is checked.";
-    if (std::any_of(plan.begin(), plan.end(),
-                    [](const PlannedTerm& term) { return term.wins && term.base == term.tip; }))
+    if (std::ranges::any_of(plan,
+                            [](const PlannedTerm& term) { return term.wins && term.base == term.tip; }))
       result_.why += " It has a leader that appends no entry of its own.";
     result_.steps = steps_of(table_, planner_->tree(), plan);
     result_.history = *scenario_;

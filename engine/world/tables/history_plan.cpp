@@ -69,7 +69,7 @@ std::optional<HistoryPlan> HistoryPlanner::plan_with(const std::vector<SilentLea
       if (leader.period == at && !add(period, leader.log, leader.log)) return std::nullopt;
     }
   }
-  std::reverse(plan.begin(), plan.end());
+  std::ranges::reverse(plan);
   for (std::size_t i = 1; i < plan.size(); ++i) plan[i].term = std::max(plan[i].term, plan[i - 1].term + 1);
   return plan;
 }
@@ -137,8 +137,7 @@ void HistoryPlanner::add_voters(HistoryPlan& plan) const {
 void HistoryPlanner::add_failed_elections(HistoryPlan& plan) const {
   for (std::size_t row = 0; row < tree_.servers(); ++row) {
     const raft::Term term = table_.rows[row].term.value_or(raft::Term());
-    const auto next =
-        std::find_if(plan.begin(), plan.end(), [&](const PlannedTerm& one) { return one.term >= term; });
+    const auto next = std::ranges::find_if(plan, [&](const PlannedTerm& one) { return one.term >= term; });
     if (term.is_zero() || (next != plan.end() && next->term == term)) continue;
     const LogId log = tree_.log_of(row);
     plan.insert(next, {term, row, tree_.servers() == 1, log, log});  // a lone server cannot lose

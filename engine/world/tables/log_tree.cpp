@@ -16,7 +16,7 @@ LogTree::LogTree(const Table& table) : entries_(1) {
   for (const Row& row : table.rows) {
     for (std::size_t i = 0; i < row.log.size(); ++i) entries_.push_back({row.log[i], raft::Index(i + 1)});
   }
-  std::sort(entries_.begin(), entries_.end(), is_less_up_to_date);
+  std::ranges::sort(entries_, is_less_up_to_date);
   entries_.erase(std::unique(entries_.begin(), entries_.end()), entries_.end());
   parents_.resize(size());
 
@@ -25,8 +25,8 @@ LogTree::LogTree(const Table& table) : entries_(1) {
     LogId log = 0;
     for (std::size_t i = 0; i < row.log.size(); ++i) {
       const raft::EntryId id{row.log[i], raft::Index(i + 1)};
-      const auto next = static_cast<LogId>(
-          std::lower_bound(entries_.begin(), entries_.end(), id, is_less_up_to_date) - entries_.begin());
+      const auto next =
+          static_cast<LogId>(std::ranges::lower_bound(entries_, id, is_less_up_to_date) - entries_.begin());
       parents_[next] = log;
       Period& period = by_end[id.term];
       if (entries_[log].term != id.term) period.base = log;

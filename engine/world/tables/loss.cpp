@@ -33,8 +33,7 @@ bool play_partial_repair(RunScript& script, const PartialRepair& turn, std::size
   };
   std::vector<PartialRepair::Overwrite> left = turn.overwrites;
   for (std::size_t row = 0; row < servers; ++row) {
-    const bool is_chosen =
-        std::any_of(left.begin(), left.end(), [&](const auto& one) { return one.row == row; });
+    const bool is_chosen = std::ranges::any_of(left, [&](const auto& one) { return one.row == row; });
     if (!is_chosen && row != turn.leader) cut(row);
   }
   const raft::RawNode& node = script.node(turn.leader);
@@ -52,8 +51,8 @@ bool play_partial_repair(RunScript& script, const PartialRepair& turn, std::size
   while (!left.empty()) {
     auto done = left.end();
     const auto finds_one = [&] {
-      done = std::find_if(left.begin(), left.end(),
-                          [&](const auto& one) { return node_holds(script.node(one.row), one.last); });
+      done = std::ranges::find_if(
+          left, [&](const auto& one) { return node_holds(script.node(one.row), one.last); });
       return done != left.end();
     };
     if (!finds_one() && !script.play_until(finds_one)) return false;
@@ -79,8 +78,7 @@ base::Result<lab::Scenario> run_that_loses(const Table& table, raft::EntryId ent
   if (!start) return start;
   const std::string words = base::text("entry ", entry.index, " of term ", entry.term);
   const std::vector<UnsafeEntry> unsafe = safety(table).unsafe;
-  const auto found = std::find_if(unsafe.begin(), unsafe.end(),
-                                  [&](const UnsafeEntry& one) { return one.entry == entry; });
+  const auto found = std::ranges::find(unsafe, entry, &UnsafeEntry::entry);
   if (found == unsafe.end())
     return base::Error{"No run loses " + words + ": it is not among the unsafe entries."};
   const std::size_t rival = found->rival;

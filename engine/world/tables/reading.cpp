@@ -21,7 +21,7 @@ namespace {
 // A name must be safe to print, and must be read back as itself.
 bool can_name_row(const std::string& name) {
   const auto fits = [](char c) { return sim::is_name_byte(c) && c != '@' && c != '[' && c != ']'; };
-  if (base::character_count(name) > sim::kMaxNameLength || !std::all_of(name.begin(), name.end(), fits) ||
+  if (base::character_count(name) > sim::kMaxNameLength || !std::ranges::all_of(name, fits) ||
       base::printable(name) != name || reader::has_bullet(name) || reader::names_a_group(name) ||
       reader::consists_of(name, "-_:"))
     return false;
@@ -150,7 +150,7 @@ void name_added_servers(const reader::Sheet& sheet, const Corrections& correctio
                                                 : other.parsed.label.name == name);
     };
     if (corrections.contains(server.row) &&
-        ((!name.empty() && !can_name_row(name)) || std::any_of(servers.begin(), servers.end(), collides)))
+        ((!name.empty() && !can_name_row(name)) || std::ranges::any_of(servers, collides)))
       name = base::text("line", sheet.rows[server.row].line);
   }
 }
@@ -167,7 +167,7 @@ bool is_usual_log(const reader::ParsedRow& row) {
   std::size_t remarks = 0;
   for (const reader::Remark& remark : row.remarks) remarks += remark.text.size() + 1;
   return row.is_log() && !row.is_prose() && remarks <= kLongRemarks &&
-         std::none_of(row.entries.begin(), row.entries.end(), is_unusual);
+         std::ranges::none_of(row.entries, is_unusual);
 }
 
 }  // namespace
@@ -201,8 +201,7 @@ base::Result<Reading> reading_of(std::string_view text, const Corrections& corre
   reader::report_signs(*sheet);
   if (auto status = reader::check_discards(*sheet, *servers); !status) return status.error();
   std::vector<TextPart>& ignored = sheet->report.ignored;
-  std::stable_sort(ignored.begin(), ignored.end(),
-                   [](const TextPart& a, const TextPart& b) { return a.line < b.line; });
+  std::ranges::stable_sort(ignored, {}, &TextPart::line);
   return std::move(sheet->report);
 }
 

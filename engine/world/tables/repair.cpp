@@ -15,8 +15,7 @@ namespace {
 Table before_election_of(Table table, std::size_t leader) {
   std::optional<raft::Term>& term = table.rows[leader].term;
   const auto is_later = [&](const Row& row) { return row.term > term; };
-  if (term && *term > table.highest_log_term() &&
-      std::none_of(table.rows.begin(), table.rows.end(), is_later))
+  if (term && *term > table.highest_log_term() && std::ranges::none_of(table.rows, is_later))
     term = *term - 1;
   return table;
 }
@@ -71,9 +70,9 @@ bool finish_with_write(RunScript& script, std::size_t leader, const Repair& repa
   const raft::Index index = script.node(leader).last_index() + 1;
   const auto has_it = [&](std::size_t row) { return script.node(row).term_of(index).term == repair.term; };
   return script.play_until([&] {
-    return has_it(leader) &&
-           std::all_of(repair.followers.begin(), repair.followers.end(),
-                       [&](const FollowerRepair& follower) { return has_it(follower.row); });
+    return has_it(leader) && std::ranges::all_of(repair.followers, [&](const FollowerRepair& follower) {
+             return has_it(follower.row);
+           });
   });
 }
 

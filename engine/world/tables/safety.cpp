@@ -142,8 +142,8 @@ std::vector<std::size_t> holders_in(const Table& table, raft::EntryId entry) {
 // An unknown log could be from a later leader and lack any entry, unless the current terms rule such a leader out.
 raft::Index safe_despite_unknown_logs(const Table& table) {
   const raft::Term newest = table.highest_log_term();
-  const auto may_be_later = std::count_if(table.rows.begin(), table.rows.end(),
-                                          [&](const Row& row) { return !row.term || *row.term > newest; });
+  const auto may_be_later =
+      std::ranges::count_if(table.rows, [&](const Row& row) { return !row.term || *row.term > newest; });
   if (static_cast<std::size_t>(may_be_later) >= table.majority()) return {};
   raft::Index safe;
   for (const Row& row : table.rows) {
@@ -179,7 +179,7 @@ std::string who_can_lead(const Table& table, const std::vector<FutureLeader>& le
   std::vector<std::size_t> next;
   std::vector<std::size_t> later;
   for (const FutureLeader& leader : leaders) (leader.after.empty() ? next : later).push_back(leader.row);
-  std::sort(later.begin(), later.end());
+  std::ranges::sort(later);
   std::string words = base::text(table == table.restarted() ? "" : "Once the crashed servers restart, ",
                                  table.names(next), " can win the next election. ");
   if (!later.empty())
@@ -199,9 +199,8 @@ std::vector<UnsafeEntry> unsafe_entries(const Table& table, const std::vector<Fu
       if (table.rows[row].log.size() < index) continue;
       const raft::EntryId entry{table.rows[row].log[index - 1], raft::Index(index)};
       std::vector<std::size_t> holders = holders_in(table, entry);
-      const auto rival = std::find_if(leaders.begin(), leaders.end(), [&](const FutureLeader& one) {
-        return !row_holds(table.rows[one.row], entry);
-      });
+      const auto rival = std::ranges::find_if(
+          leaders, [&](const FutureLeader& one) { return !row_holds(table.rows[one.row], entry); });
       if (holders.front() == row && rival != leaders.end())
         all.push_back({entry, std::move(holders), why_unsafe(table, *rival), rival->row});
     }
@@ -237,9 +236,8 @@ Safety safety(const Table& table) {
     is_known = is_known && !table.rows[row].unknown;
     auto after = table.rows[row].unknown ? std::nullopt : succession_to(table, row);
     if (!after) continue;
-    const auto later = std::find_if(leaders.begin(), leaders.end(), [&](const FutureLeader& one) {
-      return one.after.size() > after->size();
-    });
+    const auto later = std::ranges::find_if(
+        leaders, [&](const FutureLeader& one) { return one.after.size() > after->size(); });
     leaders.insert(later, {row, std::move(*after)});
     rows.push_back(row);
   }

@@ -50,7 +50,7 @@ raft::Term Table::highest_log_term() const {
 
 bool Table::is_well_formed() const {
   for (const Row& row : rows) {
-    if (!std::is_sorted(row.log.begin(), row.log.end())) return false;
+    if (!std::ranges::is_sorted(row.log)) return false;
     for (const Row& other : rows) {
       // Compared with itself, a log fails at its first hole.
       for (std::size_t at = row.shared_with(other); at < std::min(row.log.size(), other.log.size()); ++at) {
@@ -80,8 +80,7 @@ Table Table::restarted() const {
 
 std::string to_text(const Table& table) {
   // A first row "1 2" would be read as a header if only the other rows had names.
-  const bool has_names =
-      std::any_of(table.rows.begin(), table.rows.end(), [](const Row& row) { return !row.name.empty(); });
+  const bool has_names = std::ranges::any_of(table.rows, [](const Row& row) { return !row.name.empty(); });
   std::string text;
   for (std::size_t number = 0; number < table.rows.size(); ++number) {
     const Row& row = table.rows[number];

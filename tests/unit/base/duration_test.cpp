@@ -38,7 +38,7 @@ TEST_CASE("durations are read exactly") {
 TEST_CASE("a wrong duration gets the reason") {
   const auto refused = [](const std::string& text, const char* reason) {
     const auto time_us = parse_duration(text);
-    return !time_us && time_us.error().message.find(reason) != std::string::npos;
+    return !time_us && time_us.error().message.contains(reason);
   };
   for (const char* text :
        {"", "15", "1.5", "s", ".s", "1,5s", " 1s", "1s ", "1s1s", "1s1m", "1.2.3s", "+1s"})
@@ -49,7 +49,7 @@ TEST_CASE("a wrong duration gets the reason") {
   EXPECT(refused("1.0000001s", "whole number of microseconds"));
   EXPECT(refused("9007199254740993us", "at most"));
   EXPECT(refused(std::string(100, '9') + "h", "at most"));
-  EXPECT(parse_duration("\x1b[2J").error().message.find('\x1b') == std::string::npos);
+  EXPECT(!parse_duration("\x1b[2J").error().message.contains('\x1b'));
 }
 
 TEST_CASE("durations are written exactly, in the largest unit that they reach") {
@@ -76,7 +76,7 @@ TEST_CASE("a link's time has a unit or is in microseconds") {
            R"(expected a time in microseconds or with a unit, such as "1.5s", up to 5us, got ")" + text +
                '"');
   }
-  EXPECT(parse_link_time("2sec", 5).error().message.find("one of the units") != std::string::npos);
+  EXPECT(parse_link_time("2sec", 5).error().message.contains("one of the units"));
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ TEST_CASE("sorts like std::stable_sort") {
     std::vector<Named> things;
     for (std::uint32_t i = 0; i < count; ++i) things.emplace_back(prng.below(20), std::to_string(i));
     std::vector<Named> expected = things;
-    std::stable_sort(expected.begin(), expected.end(), sooner);
+    std::ranges::stable_sort(expected, sooner);
     sort_stably(things, sooner);
     EXPECT(things == expected);
   }

@@ -109,7 +109,7 @@ TEST_SUITE("answers") {
         const bool is_option = answer->run->has_choice && !variant.verdict.empty();
         EXPECT(variant.steps.size() >= (is_option ? variant.shared + 1 : answer->run->is_finale() ? 1 : 2));
         EXPECT(variant.steps.size() - (is_option ? variant.shared : 0) <= 6);
-        EXPECT(variant.changes.find("dialect") == std::string::npos);
+        EXPECT(!variant.changes.contains("dialect"));
         for (const lab::AnswerStep& step : variant.steps)
           EXPECT_MESSAGE(step.says.size() <= lab::kLongestSentence, step.says);
       }
@@ -136,7 +136,7 @@ TEST_SUITE("answers") {
   }
 
   TEST_CASE("the handbook follows the course's chapters, and the course does not lead on to it") {
-    const auto handbook = std::find_if(chapters().begin(), chapters().end(), is_in_handbook);
+    const auto handbook = std::ranges::find_if(chapters(), is_in_handbook);
     EXPECT(chapters().end() - handbook == 2);
     EXPECT(std::all_of(handbook, chapters().end(), is_in_handbook));
     CourseItem last{CourseItem::Kind::Answer, chapters().front().answers.front().id};
@@ -171,8 +171,7 @@ TEST_SUITE("answers") {
 
   TEST_CASE("exactly one answer explains each rule and property that a story cites") {
     std::multiset<std::string, std::less<>> explained;
-    for (const lab::Answer* answer : all_answers())
-      explained.insert(answer->explains.begin(), answer->explains.end());
+    for (const lab::Answer* answer : all_answers()) explained.insert_range(answer->explains);
     for (const std::string_view topic : lab::cited_topics())
       EXPECT_MESSAGE(explained.count(topic) == 1, topic);
     EXPECT(answer_explaining(lab::cite(raft::Rule::Vote)).answer->id == "granting-a-vote");
@@ -183,7 +182,7 @@ TEST_SUITE("answers") {
     const std::string text = lab::plain_text(find_answer("safety-properties").answer->text);
     for (const char* property : {"Election Safety", "Leader Append-Only", "Log Matching",
                                  "Leader Completeness", "State Machine Safety"})
-      EXPECT_MESSAGE(text.find(property) != text.npos, std::string(property));
+      EXPECT_MESSAGE(text.contains(property), std::string(property));
   }
 
   TEST_CASE("a step shows the variables that its sentence names") {
@@ -194,7 +193,7 @@ TEST_SUITE("answers") {
           for (const auto detail : {lab::StageDetail::CommitIndex, lab::StageDetail::LastApplied,
                                     lab::StageDetail::MatchIndex, lab::StageDetail::NextIndex}) {
             const std::string_view name = lab::kStageDetailNames.at(static_cast<std::size_t>(detail));
-            if (step.says.find(name) == step.says.npos) continue;
+            if (!step.says.contains(name)) continue;
             const std::string told = base::text(answer->id, ": ", name);
             const auto shows = [&](lab::StageDetail one) {
               return answer->run->details.has(one) || step.details.has(one);
@@ -270,7 +269,7 @@ TEST_SUITE("answers") {
             {R"("steps": [])", R"(a run needs "open", or a scenario)"}}) {
       const std::string mistake = mistake_of_answer(fields);
       const std::string told = base::text(fields, " gives: ", mistake);
-      EXPECT_MESSAGE(mistake.find(expected) != mistake.npos, told);
+      EXPECT_MESSAGE(mistake.contains(expected), told);
     }
     const auto inline_lead =
         lab::parse_chapter("a.md", "# A\n## B?\n**It keeps `votedFor` safe.**\nAnd more.\n");

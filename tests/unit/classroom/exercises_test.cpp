@@ -83,7 +83,7 @@ TEST_CASE("Every case of every exercise plays the newest version") {
 TEST_CASE("Every student who is told to watch a safety property being violated sees it") {
   std::size_t watched = 0;
   for (const Exercise& exercise : exercises()) {
-    if (exercise.task.find("watch how a safety property") == std::string::npos) continue;
+    if (!exercise.task.contains("watch how a safety property")) continue;
     ++watched;
     for (std::size_t student = 0; student < test::sized(3, 20, 200); ++student) {
       const Exercise own = exercise_for(exercise, "student" + std::to_string(student));
@@ -91,7 +91,7 @@ TEST_CASE("Every student who is told to watch a safety property being violated s
       run.run_until(own.scenario.end_us(), {});
       const auto& broken = run.world().violations();
       const auto is_shown = [&](const sim::Violation& one) { return !own.leaves_unsaid(one.property); };
-      EXPECT_MESSAGE(std::any_of(broken.begin(), broken.end(), is_shown), exercise.name, " of ", student);
+      EXPECT_MESSAGE(std::ranges::any_of(broken, is_shown), exercise.name, " of ", student);
     }
   }
   EXPECT(watched == 4);
@@ -102,7 +102,7 @@ TEST_CASE("A task says what to press") {
     CAPTURE(exercise.name);
     // Predictions are about the future, so their tasks do not say what to press.
     if (exercise.kind() == ExerciseKind::Predict || exercise.scenario.actions.empty()) continue;
-    EXPECT(exercise.task.find("Press Play") != std::string::npos);
+    EXPECT(exercise.task.contains("Press Play"));
   }
 }
 
@@ -118,12 +118,10 @@ TEST_CASE("Promises that reveal the answer are hidden while the question is open
     return all.empty() ? std::string() : all.front();
   };
   EXPECT(complaints("[\"one vote a term\"]").empty());
-  EXPECT(
-      complaints("[]").find("\"one vote a term\" is broken before any action; should it be \"unsaid\"?") !=
-      std::string::npos);
-  EXPECT(complaints("[\"one vote a term\", \"election safety\"]").find("all broken promises are") !=
-         std::string::npos);
-  EXPECT(complaints("[\"one vote\"]").find("one vote a term") != std::string::npos);
+  EXPECT(complaints("[]").contains(
+      "\"one vote a term\" is broken before any action; should it be \"unsaid\"?"));
+  EXPECT(complaints("[\"one vote a term\", \"election safety\"]").contains("all broken promises are"));
+  EXPECT(complaints("[\"one vote\"]").contains("one vote a term"));
   for (const char* name : {"early_answer", "generous_voter"})
     EXPECT(find_exercise(name)->leaves_unsaid(sim::Property::OneVote));
 }
@@ -136,7 +134,7 @@ TEST_CASE("Each student has a variant that never changes") {
   EXPECT(ada.task == again.task);
   EXPECT(lab::to_json(ada.scenario, false) == lab::to_json(again.scenario, false));
   EXPECT(ada.task != ben.task);
-  EXPECT(ada.task.find("blue") == std::string::npos);
+  EXPECT(!ada.task.contains("blue"));
   EXPECT(ada.scenario.cluster.seed != ben.scenario.cluster.seed);
   EXPECT(exercise_for(exercise, "").task == exercise.task);
 
@@ -145,7 +143,7 @@ TEST_CASE("Each student has a variant that never changes") {
   EXPECT(judge(ada, *work).solved);
   const Judgement stolen = judge(ben, *work);
   EXPECT_FALSE(stolen.solved);
-  EXPECT(stolen.refused.find("another student's") != std::string::npos);
+  EXPECT(stolen.refused.contains("another student's"));
 }
 
 TEST_CASE("In a student's variant, a name and its S-number still mean the same server") {
@@ -182,7 +180,7 @@ TEST_CASE("The answer whose row wins the experiment is right, in any order of th
 TEST_CASE("An experiment needs a winner and a figure, and a row needs an experiment") {
   const auto says = [](const std::string& what, const std::string& instead, const std::string& part) {
     const auto read = read_exercise("lead.json", with(kSmall, what, instead + what));
-    return !read.ok() && read.error().message.find(part) != std::string::npos;
+    return !read.ok() && read.error().message.contains(part);
   };
   const std::string par = R"("par")";
   EXPECT(says(par, R"("experiment": {}, "lowest": "p50_ms", )", R"("experiment" needs "winner")"));
@@ -277,7 +275,7 @@ TEST_CASE("A limit for single links allows the same as the solution's actions on
     CAPTURE(one.exercise);
     const Exercise& exercise = *find_exercise(one.exercise);
     Sample sample = exercise.samples.front();
-    const auto at_once = std::find_if(sample.acts.begin(), sample.acts.end(), [&](const lab::Action& act) {
+    const auto at_once = std::ranges::find_if(sample.acts, [&](const lab::Action& act) {
       if (one.kind == Kind::Heal) return act.command.kind == Kind::HealAll;
       return act.command.kind == Kind::Isolate || act.command.kind == Kind::Partition;
     });
@@ -316,7 +314,7 @@ TEST_CASE("A recording that differs is refused, and only another release may exc
       const Judgement judgement = judge(own, work);
       EXPECT_FALSE(judgement.solved);
       EXPECT(judgement.refused.starts_with("the replay does not match the recording"));
-      EXPECT(judgement.refused.find(release) != std::string::npos);
+      EXPECT(judgement.refused.contains(release));
       EXPECT(judgement.refused.ends_with("see CHANGELOG.md.") == (release != lab::this_release()));
     }
   }
@@ -345,18 +343,16 @@ TEST_CASE("More actions than needed solve it, too, with a message") {
 }
 
 TEST_CASE("Errors in an exercise have their position") {
-  EXPECT(mistake("\"par\": 1,", "").find("\"goals\" and \"par\"") != std::string::npos);
+  EXPECT(mistake("\"par\": 1,", "").contains("\"goals\" and \"par\""));
   const std::string misspelt = mistake("\"task\"", "\"tusk\"");
   EXPECT(misspelt.rfind("lead.json:2:", 0) == 0);
-  EXPECT(misspelt.find("tusk: unknown field (did you mean \"task\"?)") != std::string::npos);
-  EXPECT(mistake("S1.role == leader", "S7.role == leader").find("goals[0].when") != std::string::npos);
+  EXPECT(misspelt.contains("tusk: unknown field (did you mean \"task\"?)"));
+  EXPECT(mistake("S1.role == leader", "S7.role == leader").contains("goals[0].when"));
   EXPECT(mistake("\"members\": 3", "\"members\": 0").rfind("lead.json:10:28: cluster.members", 0) == 0);
-  EXPECT(mistake("\"timeout\": 1", "\"timeuot\": 1").find("did you mean \"timeout\"") != std::string::npos);
-  EXPECT(mistake("\"do\": \"timeout\", \"node\": \"S1\"", "\"do\": \"explode\"").find("solution.do") !=
-         std::string::npos);
-  EXPECT(read_exercise("lead.json", "[]").error().message.find("expected an object") != std::string::npos);
-  EXPECT(read_exercise("lead.json", "{}").error().message.find("\"scenario\" is missing") !=
-         std::string::npos);
+  EXPECT(mistake("\"timeout\": 1", "\"timeuot\": 1").contains("did you mean \"timeout\""));
+  EXPECT(mistake("\"do\": \"timeout\", \"node\": \"S1\"", "\"do\": \"explode\"").contains("solution.do"));
+  EXPECT(read_exercise("lead.json", "[]").error().message.contains("expected an object"));
+  EXPECT(read_exercise("lead.json", "{}").error().message.contains("\"scenario\" is missing"));
 }
 
 TEST_CASE("An error in the actions of a sample has one position, which is in the file") {
@@ -384,12 +380,10 @@ TEST_CASE("Unusable exercises are found") {
     return all;
   };
   EXPECT(complaints("\"par\": 1", "\"par\": 1").empty());
-  EXPECT(complaints("S1.role == leader", "S1.role == follower").find("without doing anything") !=
-         std::string::npos);
+  EXPECT(complaints("S1.role == leader", "S1.role == follower").contains("without doing anything"));
   EXPECT(complaints("\"hears\": \"not S1\"", "\"hears\": \"something else\"")
-             .find("expected \"something else\"") != std::string::npos);
-  EXPECT(complaints("S1.role == leader", "S3.role == leader").find("the solution does not solve it") !=
-         std::string::npos);
+             .contains("expected \"something else\""));
+  EXPECT(complaints("S1.role == leader", "S3.role == leader").contains("the solution does not solve it"));
 }
 
 TEST_CASE("the story of an exercise does not give away its bug") {

@@ -54,8 +54,7 @@ TEST_CASE("Mistakes in a case are found, even if no student of the check gets it
                     R"({"scenario": {"cluster": {"members": 0}}})")
              .error()
              .message.starts_with("lead.json:7:38: with cases[1]: cluster.members: expected"));
-  EXPECT(with_cases("5").error().message.find("cases[0]: expected the fields that differ") !=
-         std::string::npos);
+  EXPECT(with_cases("5").error().message.contains("cases[0]: expected the fields that differ"));
   EXPECT(check(with_cases(R"({"scenario": {"actions": []}})").value(), 0) ==
          std::vector<std::string>{"lead for cases[0]: the solution does not solve it: No."});
 }
@@ -79,9 +78,9 @@ TEST_CASE("The README of the exercises has the measured figures") {
   for (const Exercise& exercise : exercises()) {
     if (exercise.kind() == ExerciseKind::Level) continue;  // the next loop has their figures
     const std::string row = row_in_readme(exercise);
-    EXPECT_MESSAGE(page.find(row) != std::string::npos, row);
-    const bool is_always_copied = page.find(row + "100 %") != std::string::npos;
-    EXPECT_MESSAGE(is_always_copied == (unfit.find("`" + exercise.name + "`") != std::string::npos), row);
+    EXPECT_MESSAGE(page.contains(row), row);
+    const bool is_always_copied = page.contains(row + "100 %");
+    EXPECT_MESSAGE(is_always_copied == (unfit.contains("`" + exercise.name + "`")), row);
     TaskSet assignment;
     assignment.toggle(exercise.name);
     EXPECT_MESSAGE(is_always_copied == assignment.is_practice(exercise.name), row);
@@ -95,7 +94,7 @@ TEST_CASE("The README of the exercises has the measured figures") {
       for (const Retries::Way& way : fairness.retries->ways)
         most.at(way.guesses ? 0 : 1) = std::max(most.at(way.guesses ? 0 : 1), way.solved);
       const std::string solved = base::text("| `", exercise.name, "` | ", most[0], " | ", most[1], " |");
-      EXPECT_MESSAGE(page.find(solved) != std::string::npos, solved);
+      EXPECT_MESSAGE(page.contains(solved), solved);
       EXPECT(fairness.retries->complaints().empty());
     }
     if (exercise.kind() == ExerciseKind::Level) continue;
@@ -103,7 +102,7 @@ TEST_CASE("The README of the exercises has the measured figures") {
                                  fairness.random_percent, " % |");
     if (!fairness.shortcut.empty())
       row += base::text(" ", fairness.shortcut_percent, " %: ", fairness.shortcut);
-    EXPECT_MESSAGE(page.find(row) != std::string::npos, row);
+    EXPECT_MESSAGE(page.contains(row), row);
   }
 }
 

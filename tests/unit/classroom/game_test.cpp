@@ -64,7 +64,7 @@ Choice by_figure_2(const DecisionPoint& point) {
       const auto has_it = [&](const raft::ProgressView& peer) {
         return peer.id == me.id || peer.match >= n || (peer.id == m.from && m.index >= n);
       };
-      if (std::cmp_less(std::count_if(me.progress.begin(), me.progress.end(), has_it), majority)) continue;
+      if (std::cmp_less(std::ranges::count_if(me.progress, has_it), majority)) continue;
       if (term_at(n) == me.hard_state.term) choice.commit = number(n);
       break;
     }
@@ -81,8 +81,8 @@ void expect_sound(const DecisionPoint& point) {
     EXPECT(prompt.options.size() >= 2);
     EXPECT(prompt.options.size() <= 4);
     if (!applies(point, prompt, point.right)) continue;
-    EXPECT(std::any_of(prompt.options.begin(), prompt.options.end(),
-                       [&](const Prompt::Option& one) { return one.value == point.right.*prompt.field; }));
+    EXPECT(std::ranges::any_of(
+        prompt.options, [&](const Prompt::Option& one) { return one.value == point.right.*prompt.field; }));
     EXPECT_FALSE(prompt.because.empty());
   }
 }
@@ -143,8 +143,7 @@ TEST_SUITE("be the server") {
         }
         for (const Shortcut& shortcut : shortcuts()) {
           const auto errs = [&](const DecisionPoint& point) { return shortcut.errs_in(point); };
-          EXPECT(((shortcut.about & level.asks) == 0 ||
-                  std::any_of(game.decisions.begin(), game.decisions.end(), errs)));
+          EXPECT(((shortcut.about & level.asks) == 0 || std::ranges::any_of(game.decisions, errs)));
         }
       }
     }
@@ -285,7 +284,7 @@ TEST_SUITE("be the server") {
           EXPECT((!what_saved(timeline.world(), point, choice).empty() || does_harm()));
           continue;
         }
-        EXPECT(std::none_of(mistakes.begin(), mistakes.end(), is_dangerous));
+        EXPECT(std::ranges::none_of(mistakes, is_dangerous));
         sim::World world = timeline.world();
         REQUIRE(world.apply(enforced(point, choice)).ok());
         world.run_until(timeline.scenario().duration_us);
@@ -339,16 +338,15 @@ TEST_SUITE("be the server") {
     std::vector<Choice> choices = right_choices(own);
     const lab::Scenario perfect = play_game(own, choices);
     EXPECT(judged(perfect).solved);
-    EXPECT(judged(perfect, "ben").refused.find("another student's work") != std::string::npos);
+    EXPECT(judged(perfect, "ben").refused.contains("another student's work"));
     EXPECT_FALSE(judged(perfect, "ada", 1).refused.empty());
 
     const Judgement unfinished = judged(play_game(own, {choices.begin(), choices.end() - 1}));
     EXPECT(unfinished.says == "9 of 10 decisions were right. The game is not finished.");
     EXPECT_FALSE(unfinished.solved);
 
-    const auto trap =
-        std::find_if(own.decisions.begin(), own.decisions.end(),
-                     [](const DecisionPoint& point) { return shortcuts().front().errs_in(point); });
+    const auto trap = std::ranges::find_if(
+        own.decisions, [](const DecisionPoint& point) { return shortcuts().front().errs_in(point); });
     choices[static_cast<std::size_t>(trap - own.decisions.begin())].accepts = 1;
     lab::Scenario flawed = play_game(own, choices);
     EXPECT(judged(flawed).says ==
@@ -357,7 +355,7 @@ TEST_SUITE("be the server") {
     for (lab::Action& action : flawed.actions) {
       if (action.command.judged == sim::Judged::Wrong) action.command.judged = sim::Judged::Right;
     }
-    EXPECT(judged(flawed).refused.find("edited") != std::string::npos);
+    EXPECT(judged(flawed).refused.contains("edited"));
   }
 
   TEST_CASE("an exercise fails its check if one in ten solves it without the rules") {
@@ -370,11 +368,10 @@ TEST_SUITE("be the server") {
     const std::string begin = R"({"exercise": 1, "title": "T", "misconception": "M", "task": "K", )";
     EXPECT(read_exercise("own.json", begin + R"("level": "leader"})").value().kind() ==
            ExerciseKind::Level);
-    EXPECT(read_exercise("own.json", begin + R"("level": "leeder"})").error().message.find("leader") !=
-           std::string::npos);
-    EXPECT(
-        read_exercise("own.json", begin + R"("level": "leader", "par": 3})").error().message.find("par") !=
-        std::string::npos);
+    EXPECT(read_exercise("own.json", begin + R"("level": "leeder"})").error().message.contains("leader"));
+    EXPECT(read_exercise("own.json", begin + R"("level": "leader", "par": 3})")
+               .error()
+               .message.contains("par"));
   }
 }
 
@@ -395,7 +392,7 @@ TEST_SUITE("answers in a row") {
       EXPECT(tables.size() == 7);
       EXPECT(work.streak.size() == 3);
       work.streak[1] = exercise_for(exercise, "ada", 4).samples.at(1).answer;
-      EXPECT(judge(first, work).refused.find("edited") != std::string::npos);
+      EXPECT(judge(first, work).refused.contains("edited"));
     }
   }
 }

@@ -118,8 +118,7 @@ TEST_CASE("The engine overwrites the majority's entry after the generated safe i
     for (const std::vector<raft::Term>& log : own.scenario.cluster.logs) {
       if (log.size() > safe) next.insert(log[safe]);
     }
-    const auto stored =
-        std::find_if(next.begin(), next.end(), [&](raft::Term term) { return next.count(term) >= 3; });
+    const auto stored = std::ranges::find_if(next, [&](raft::Term term) { return next.count(term) >= 3; });
     REQUIRE(stored != next.end());
     EXPECT(holds_at_end(own.scenario, base::text("not any(term_at(", safe + 1, ") == ", *stored, ")")));
   }
@@ -143,8 +142,7 @@ TEST_CASE("With several right answers, only all of them count") {
   for (AnswerSet chosen = 1; chosen < 32; ++chosen) {
     const Judgement judgement = judge(own, {answer_of(own, chosen), std::nullopt});
     EXPECT(judgement.reached == (chosen == right ? 1 : 0));
-    if (chosen != right)
-      EXPECT(judgement.says.find((chosen & ~right) != 0 ? "cannot be" : "can be") != std::string::npos);
+    if (chosen != right) EXPECT(judgement.says.contains((chosen & ~right) != 0 ? "cannot be" : "can be"));
   }
   EXPECT(judge(own, {"", std::nullopt}).says == "Choose an answer.");
   for (const char* edited : {"S1, S9", "S1, S1", "S1,S2"})
@@ -155,7 +153,7 @@ TEST_CASE("Mistakes in a table, in stated answers and in a generator's name are 
   const std::string first = R"("answers": [{"says": "A", "right": true, "why": "W"}, )";
   const std::string stated = first + R"({"says": "B", "right": false, "why": "W"}])";
   const auto says = [](const std::string& fields, const char* part) {
-    return complaint_about_table(fields).find(part) != std::string::npos;
+    return complaint_about_table(fields).contains(part);
   };
   EXPECT(complaint_about_table(stated + R"(, "table": [{"log": [2, 0, 1], "term": 3}, {}])").empty());
   EXPECT(says(stated + R"(, "table": [{}])", "a row for each server"));

@@ -98,15 +98,14 @@ TEST_SUITE("Invent Raft") {
         const bool is_papers = lab::expression_in_force(rule, cluster) == rule.standard;
         if (solved.contains(invented.round)) {
           EXPECT(is_papers);
-          EXPECT(std::any_of(spec.protocol.begin(), spec.protocol.end(),
-                             [&](const lab::ProtocolLine& line) { return line.id == invented.line; }));
+          EXPECT(std::ranges::contains(spec.protocol, invented.line, &lab::ProtocolLine::id));
         } else if (invented.absent.empty()) {
           EXPECT_FALSE(is_papers);
         } else if (cluster.changed_rules !=
                    nullptr) {  // the later rounds have options that exclude changed rules
           // In its own round, the options may need it.
           for (std::size_t i = 0; i < (round->id == invented.round ? 1 : spec.variants.size()); ++i) {
-            if (spec.variants[i].changes.find("bugs=") != std::string::npos) continue;
+            if (spec.variants[i].changes.contains("bugs=")) continue;
             EXPECT(step_times(*round, i, base::text(rule.name, '=', invented.absent)) ==
                    step_times(*round, i, ""));
           }
@@ -129,8 +128,7 @@ TEST_SUITE("Invent Raft") {
     for (const lab::Answer* round : rounds_with_choice()) {
       INFO(round->id);
       const auto lacks = [&](const char* id) {
-        return std::none_of(round->run->protocol.begin(), round->run->protocol.end(),
-                            [&](const lab::ProtocolLine& line) { return line.id == id; });
+        return !std::ranges::contains(round->run->protocol, id, &lab::ProtocolLine::id);
       };
       const lab::HiddenParts& hidden = round->run->variants.front().hidden;
       EXPECT(hidden.terms == lacks("term"));
@@ -166,8 +164,8 @@ TEST_SUITE("Invent Raft") {
     std::size_t lines = 0;
     for (const lab::Paragraph& paragraph : find_answer("figure-2").answer->text) {
       const auto links_to = [&](const char* start) {
-        return std::any_of(paragraph.phrases.begin(), paragraph.phrases.end(),
-                           [&](const lab::Phrase& phrase) { return phrase.url.starts_with(start); });
+        return std::ranges::any_of(
+            paragraph.phrases, [&](const lab::Phrase& phrase) { return phrase.url.starts_with(start); });
       };
       if (!paragraph.item) continue;
       ++lines;
@@ -200,7 +198,7 @@ TEST_SUITE("Invent Raft") {
     for (const auto& [options, expected] : cases) {
       const std::string mistakes = mistakes_of_choice(options);
       const std::string told = base::text(options, " gives: ", mistakes);
-      EXPECT_MESSAGE(mistakes.find(expected) != mistakes.npos, told);
+      EXPECT_MESSAGE(mistakes.contains(expected), told);
     }
   }
 

@@ -48,6 +48,6 @@ TEST_SUITE("a lesson is checked") {
           {R"("compare": "pre_vote=false")", "has this setting already"},
           {R"("compare": "pre_vote=true", "try": [], "until": "leaders == 1")", "expected no \"try\""},
           {R"("compare": "members=2", "do": [{ "do": "crash", "node": "S3" }])", "in run B: "}})
-      EXPECT_MESSAGE(problem(wrong.first).find(wrong.second) != std::string::npos, problem(wrong.first));
+      EXPECT_MESSAGE(problem(wrong.first).contains(wrong.second), problem(wrong.first));
   }
 }

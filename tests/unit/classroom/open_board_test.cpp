@@ -33,8 +33,8 @@ Attack on_board(const std::string& moves, const std::string& off = "") {
 }
 
 bool has_caption(const Attack& attack, const std::string& beginning) {
-  return std::any_of(attack.variant.steps.begin(), attack.variant.steps.end(),
-                     [&](const lab::AnswerStep& step) { return step.says.starts_with(beginning); });
+  return std::ranges::any_of(attack.variant.steps,
+                             [&](const lab::AnswerStep& step) { return step.says.starts_with(beginning); });
 }
 
 bool shows_harm(const sim::World& world) {

@@ -73,15 +73,14 @@ TEST_CASE("errors in such a link are reported") {
     return tasks.ok() ? std::string("nothing") : tasks.error().message;
   };
   const std::string whole = *to_link({given("week.md", kLesson)});
-  EXPECT(wrong(whole.substr(0, whole.size() - 9)).find("was it copied completely?") != std::string::npos);
-  EXPECT(wrong("#t=").find("it is empty") != std::string::npos);
-  EXPECT(wrong(link_with(R"({"task": []})")).find("did you mean \"tasks\"?") != std::string::npos);
-  EXPECT(wrong(link_with(R"({"tasks": [{"name": "a"}]})")).find("a.json") != std::string::npos);
-  EXPECT(
-      wrong(link_with(R"({"tasks": [{"name": "a", "exercise": {"exercise": 1}}]})")).find("\"scenario\"") !=
-      std::string::npos);
+  EXPECT(wrong(whole.substr(0, whole.size() - 9)).contains("was it copied completely?"));
+  EXPECT(wrong("#t=").contains("it is empty"));
+  EXPECT(wrong(link_with(R"({"task": []})")).contains("did you mean \"tasks\"?"));
+  EXPECT(wrong(link_with(R"({"tasks": [{"name": "a"}]})")).contains("a.json"));
+  EXPECT(wrong(link_with(R"({"tasks": [{"name": "a", "exercise": {"exercise": 1}}]})"))
+             .contains("\"scenario\""));
   EXPECT(wrong(link_with(R"({"tasks": [{"name": "a", "lesson": "# No steps"}]})")) != "nothing");
-  EXPECT(wrong(link_with(R"({"tasks": [{"exercise": {}}]})")).find("tasks[0]") != std::string::npos);
+  EXPECT(wrong(link_with(R"({"tasks": [{"exercise": {}}]})")).contains("tasks[0]"));
 }
 
 TEST_CASE("tasks too large for a link are refused, with an alternative") {

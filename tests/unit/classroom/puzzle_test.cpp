@@ -147,10 +147,10 @@ TEST_SUITE("the reader's turn") {
                 EXPECT(puzzle.goal->reached.holds(attack.run.at_step(attack.run.ends.size() - 1).world()) ==
                        wins);
                 const auto is_given = [&](const lab::Advice& one) { return one.says == attack.failure; };
-                EXPECT(std::any_of(puzzle.advice.begin(), puzzle.advice.end(), is_given) == !wins);
+                EXPECT(std::ranges::any_of(puzzle.advice, is_given) == !wins);
                 for (const lab::AnswerStep& step : attack.variant.steps) {
-                  EXPECT((!puzzle.setup.hidden.terms || step.says.find("term") == std::string::npos));
-                  EXPECT((!puzzle.setup.hidden.votes || step.says.find("vote") == std::string::npos));
+                  EXPECT((!puzzle.setup.hidden.terms || !step.says.contains("term")));
+                  EXPECT((!puzzle.setup.hidden.votes || !step.says.contains("vote")));
                 }
                 if (std::getenv("RAFTARIUM_TRACE") == nullptr) return true;
                 std::printf("%s%s\n   ", wins ? "WIN " : "", line.c_str());
@@ -243,7 +243,7 @@ TEST_SUITE("the reader's turn") {
 { "steps": [{ "until": "leaders == 1", "say": "One leads.", "check": "leaders == 1" }] }
 ```
 )");
-    EXPECT(joined(check(*hour, EventBudget(100'000))).find("the check ends here") != std::string::npos);
+    EXPECT(joined(check(*hour, EventBudget(100'000))).contains("the check ends here"));
   }
 
   TEST_CASE("large values count as many events, so their run is refused before it fills the memory") {
@@ -261,15 +261,15 @@ TEST_SUITE("the reader's turn") {
     EXPECT(play_attack(endless.answers.front(), harmless)->failure ==
            "The run was stopped after 200,000 events.");
     EXPECT_FALSE(against_repair(endless.answers.front(), harmless).finish().holds);
-    EXPECT(joined(check(endless)).find("the run has more than 200,000 events") != std::string::npos);
+    EXPECT(joined(check(endless)).contains("the run has more than 200,000 events"));
   }
 
   TEST_CASE("a move has a limited number of captions, which end with its last consequence") {
     const std::string captions =
         captions_of(all_must_vote(kSevenServers), "crash.S2-crash.S3-crash.S4-crash.S1");
     const std::string of_last = captions.substr(captions.find("S1 crashes."));
-    EXPECT(std::count(of_last.begin(), of_last.end(), '\n') == 12);
-    EXPECT(of_last.find("\nLater: ") != std::string::npos);
+    EXPECT(std::ranges::count(of_last, '\n') == 12);
+    EXPECT(of_last.contains("\nLater: "));
   }
 
   TEST_CASE("a snapshot deletes no entries, and a long log is not an empty one") {
@@ -285,9 +285,8 @@ TEST_SUITE("the reader's turn") {
     };
     for (const auto& [writes, setting] : {std::pair(2, R"(, "snapshot_entries": 3)"), {50, ""}, {70, ""}}) {
       const std::string captions = with_writes(writes, setting);
-      EXPECT_MESSAGE(captions.find("delete") == std::string::npos, captions);
-      EXPECT_MESSAGE(captions.find(base::text("S1 stores x = ", writes + 1)) != std::string::npos,
-                     captions);
+      EXPECT_MESSAGE(!captions.contains("delete"), captions);
+      EXPECT_MESSAGE(captions.contains(base::text("S1 stores x = ", writes + 1)), captions);
     }
   }
 
@@ -295,9 +294,8 @@ TEST_SUITE("the reader's turn") {
     const std::string sentence = R"("say": ")" + std::string(145, 'a') + R"(", "point": ["S1[9]"])";
     for (const char* step : {R"("say": "S1 leads.")", R"("say": "It works.")"}) {
       const lab::Chapter chapter = all_must_vote({{step, sentence}});
-      EXPECT(joined(check(chapter)).find("step 1 points at entry 9") != std::string::npos);
-      EXPECT(joined(warnings_of(chapter)).find("step 1: its sentence is 145 characters wide") !=
-             std::string::npos);
+      EXPECT(joined(check(chapter)).contains("step 1 points at entry 9"));
+      EXPECT(joined(warnings_of(chapter)).contains("step 1: its sentence is 145 characters wide"));
     }
   }
 
@@ -330,9 +328,9 @@ TEST_SUITE("the reader's turn") {
                         R"("node": "S1" }, { "when": "max_term == 2", "do": "read", "key": "x" }] })"},
                        {"crash S1", "crash S2"}})));
     EXPECT_MESSAGE(
-        problems.find(
-            R"(leaves out these actions of its scenario: actions[1] (crash), actions[2] (read, with "when"))") !=
-            std::string::npos,
+        problems.contains(
+
+            R"(leaves out these actions of its scenario: actions[1] (crash), actions[2] (read, with "when"))"),
         problems);
   }
 
@@ -406,7 +404,7 @@ TEST_SUITE("the reader's turn") {
          "with the right option too"}};
     for (const auto& one : cases) {
       const std::string mistakes = mistakes_of_turn(one.first);
-      EXPECT_MESSAGE(mistakes.find(one.second) != mistakes.npos, one.first, " gives: ", mistakes);
+      EXPECT_MESSAGE(mistakes.contains(one.second), one.first, " gives: ", mistakes);
     }
   }
 
@@ -420,12 +418,11 @@ TEST_SUITE("the reader's turn") {
     EXPECT(mistakes_of_turn(turn(of_s2)) == "");
     const std::string other_hole =
         mistakes_of_turn(turn("(" + of_s2 + ") or (S3.role == candidate and S3.minority)"));
-    EXPECT_MESSAGE(
-        other_hole.find("another line reaches the goal: Isolate S3, Time out S3") != other_hole.npos,
-        other_hole);
+    EXPECT_MESSAGE(other_hole.contains("another line reaches the goal: Isolate S3, Time out S3"),
+                   other_hole);
     const std::string same = mistakes_of_turn(turn(of_s2), R"("set": "wins_election=paper",
         "steps": [{ "until": "S2.role == candidate", "say": "It waits.", "check": "leaders == 1" }])");
-    EXPECT_MESSAGE(same.find("has the settings of the right option") != same.npos, same);
+    EXPECT_MESSAGE(same.contains("has the settings of the right option"), same);
   }
 
   TEST_CASE("a repair that only evades the goal's wording is reported") {
@@ -437,7 +434,7 @@ TEST_SUITE("the reader's turn") {
       if (!option.adds.empty()) option.changes = "may_vote=votedFor == none";
     }
     const Defence defence = against_repair(round, round.run->puzzle->solution).finish();
-    EXPECT((defence.holds && defence.violation.find("lead term 1") != std::string::npos));
+    EXPECT((defence.holds && defence.violation.contains("lead term 1")));
   }
 
   TEST_CASE("a link has the moves, and refuses anything else") {

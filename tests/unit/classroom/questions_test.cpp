@@ -101,7 +101,7 @@ std::string expected(const sim::World& world, const Question& question) {
         const auto& storage = later.member(node).storage();
         const auto log = storage.entries(storage.first_index(), storage.last_index() + 1, raft::kNoLimit);
         for (const raft::Entry& entry : log.entries) {
-          if (entry.data.str().find(value) != std::string::npos) return "It is in a log";
+          if (entry.data.str().contains(value)) return "It is in a log";
         }
       }
       return "It is in no log";
@@ -173,8 +173,7 @@ std::string expected(const sim::World& world, const Question& question) {
 // Numbers must match completely.
 bool says(const std::string& choice, const std::string& part) {
   const bool is_number = part.find_first_not_of("0123456789") == std::string::npos;
-  return is_number ? choice == part || choice.rfind(part + ":", 0) == 0
-                   : choice.find(part) != std::string::npos;
+  return is_number ? choice == part || choice.rfind(part + ":", 0) == 0 : choice.contains(part);
 }
 
 void compare_with_trying_everything(sim::BaseDialect dialect) {
@@ -182,8 +181,8 @@ void compare_with_trying_everything(sim::BaseDialect dialect) {
   std::map<QuestionKind, std::set<std::string>> answers;
   const auto is_varied = [&] {
     // Refused appends are rare. With some compilers the random worlds contain none.
-    const auto both = std::count_if(answers.begin(), answers.end(),
-                                    [](const auto& kind) { return kind.second.size() >= 2; });
+    const auto both =
+        std::ranges::count_if(answers, [](const auto& kind) { return kind.second.size() >= 2; });
     // A volatile commitIndex is always 0 after a restart.
     const std::ptrdiff_t uniform = dialect == sim::BaseDialect::Paper ? 2 : 1;
     return answers.size() == kQuestionKinds &&
@@ -259,15 +258,14 @@ void ask_about_short_logs(sim::BaseDialect dialect) {
       EXPECT_MESSAGE(says(right(*question), wanted), wanted);
       if (kind == QuestionKind::LogAfterRestart || kind == QuestionKind::CommitAfterRestart)
         EXPECT(fitting == 1);
-      for (const char* nonsense : {"entry 0", "18446744073709551615"})
-        EXPECT(all.find(nonsense) == std::string::npos);
+      for (const char* nonsense : {"entry 0", "18446744073709551615"}) EXPECT(!all.contains(nonsense));
       texts.insert(all);
     }
   }
   for (const char* part :
        {"its log is empty", "0: none of it", "for the start of the log", "Look at entry 1 "}) {
-    const auto has_it = [&](const std::string& text) { return text.find(part) != std::string::npos; };
-    EXPECT_MESSAGE(std::any_of(texts.begin(), texts.end(), has_it), part);
+    const auto has_it = [&](const std::string& text) { return text.contains(part); };
+    EXPECT_MESSAGE(std::ranges::any_of(texts, has_it), part);
   }
 }
 
@@ -280,7 +278,7 @@ void compare_who_replaces(sim::BaseDialect dialect) {
     for (const NodeId node : random.world().members()) {
       const std::string choice = "Yes, if " + sim::name(node) + " leads next";
       const auto& choices = question->choices;
-      if (std::find(choices.begin(), choices.end(), choice) == choices.end()) continue;
+      if (!std::ranges::contains(choices, choice)) continue;
       ++compared;
       CAPTURE(seed);
       CAPTURE(question->text);
@@ -347,7 +345,7 @@ TEST_CASE("A server that is cut off is not said to win because the scenario is a
   lab::Timeline timeline(built_in_scenario("nemesis").value());
   timeline.run_until(2'000'000);
   const auto question = ask(timeline.world(), QuestionKind::NextLeader, 1);
-  EXPECT((!question || question->because.find("S4 won") == std::string::npos));
+  EXPECT((!question || !question->because.contains("S4 won")));
 }
 
 TEST_CASE("Questions are asked while random faults stop servers, but only those that no fault disturbs") {

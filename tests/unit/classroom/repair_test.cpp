@@ -129,7 +129,7 @@ TEST_CASE("Each student sees the broken rule do harm, but not the paper's expres
     for (const std::string& hint : exercise.hints) shown += hint;
     for (const Sample& sample : exercise.samples)
       shown += judge(exercise, {sample.answer, std::nullopt}).says;
-    EXPECT(shown.find(rule_to_repair(exercise).standard) == std::string::npos);
+    EXPECT(!shown.contains(rule_to_repair(exercise).standard));
   }
   EXPECT(repairs == 3);
 }
@@ -137,7 +137,7 @@ TEST_CASE("Each student sees the broken rule do harm, but not the paper's expres
 TEST_CASE("Unusable repair exercises are found") {
   const auto finds = [](const char* what, const char* instead, const char* problem) {
     const std::string found = problem_of_repair(what, instead);
-    EXPECT_MESSAGE(found.find(problem) != std::string::npos, found);
+    EXPECT_MESSAGE(found.contains(problem), found);
   };
   EXPECT(problem_of_repair("", "") == "");
   finds("wins_election", "win_election", "did you mean \"wins_election\"");

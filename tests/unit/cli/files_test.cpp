@@ -77,8 +77,8 @@ TEST_CASE("errors say why a file cannot be read") {
   const test::Folder folder;
   EXPECT(classroom::open_scenario(folder.at("none.json")).error().message ==
          folder.at("none.json") + ": cannot be opened: No such file or directory");
-  EXPECT(classroom::open_scenario(folder.at("")).error().message.find(": cannot be read: Is a directory") !=
-         std::string::npos);
+  EXPECT(
+      classroom::open_scenario(folder.at("")).error().message.contains(": cannot be read: Is a directory"));
   folder.write("large.json", std::string(5'000'000, ' '));
   EXPECT(classroom::open_scenario(folder.at("large.json")).error().message ==
          folder.at("large.json") + ": expected at most 1048576 bytes, got 5000000");
@@ -132,7 +132,7 @@ TEST_CASE("an export never overwrites its scenario, whatever path leads to it") 
     CAPTURE(target);
     const Said refused = exported(file, target);
     EXPECT(refused.status == 2);
-    EXPECT(refused.err.find("is the scenario itself and would be overwritten") != std::string::npos);
+    EXPECT(refused.err.contains("is the scenario itself and would be overwritten"));
     EXPECT(folder.read("s.json") == kScenario);
   }
   EXPECT(exported(file, folder.at("story.txt")).status == 0);
@@ -153,15 +153,14 @@ TEST_CASE("verify checks all members of a cluster; other commands ask for a sing
   };
   const Said sound = look(WalRequest::Act::Verify, false);
   EXPECT(sound.status == 0);
-  EXPECT(sound.out.find("its members are in S1, S2, S3\nS1  ok  1 segment, ") != std::string::npos);
-  EXPECT(sound.out.find("\nS3  ok  ") != std::string::npos);
-  EXPECT(look(WalRequest::Act::Verify, true).out.find("\"directory\":\"" + options.data + "/S2\"") !=
-         std::string::npos);
+  EXPECT(sound.out.contains("its members are in S1, S2, S3\nS1  ok  1 segment, "));
+  EXPECT(sound.out.contains("\nS3  ok  "));
+  EXPECT(look(WalRequest::Act::Verify, true).out.contains("\"directory\":\"" + options.data + "/S2\""));
   for (const auto act : {WalRequest::Act::Dump, WalRequest::Act::Repair}) {
     const Said asked = look(act, false);
     EXPECT(asked.status == 2);
-    EXPECT(asked.err.find("its members are in S1, S2, S3; choose one, such as " + options.data + "/S1") !=
-           std::string::npos);
+    EXPECT(
+        asked.err.contains("its members are in S1, S2, S3; choose one, such as " + options.data + "/S1"));
   }
   // `verify` reports missing parts, just as --resume would.
   for (const char* name : {"S2", "acknowledged.ndjson"}) {
@@ -169,7 +168,7 @@ TEST_CASE("verify checks all members of a cluster; other commands ask for a sing
     fs::rename(options.data + '/' + name, folder.at("away"));
     const Said missed = look(WalRequest::Act::Verify, false);
     EXPECT(missed.status == 1);
-    EXPECT_MESSAGE(missed.err.find(name) != std::string::npos, missed.err);
+    EXPECT_MESSAGE(missed.err.contains(name), missed.err);
     fs::rename(folder.at("away"), options.data + '/' + name);
   }
   EXPECT(look(WalRequest::Act::Verify, false).status == 0);
@@ -180,9 +179,8 @@ TEST_CASE("verify checks all members of a cluster; other commands ask for a sing
   log.close();
   const Said damaged = look(WalRequest::Act::Verify, false);
   EXPECT(damaged.status == 1);
-  EXPECT(damaged.out.find("\nS2  DAMAGED") != std::string::npos);
-  EXPECT_MESSAGE(damaged.err.find("replace the member, because an older copy of its files is not safe") !=
-                     std::string::npos,
+  EXPECT(damaged.out.contains("\nS2  DAMAGED"));
+  EXPECT_MESSAGE(damaged.err.contains("replace the member, because an older copy of its files is not safe"),
                  damaged.err);
 }
 
@@ -195,18 +193,18 @@ TEST_CASE("a report never overwrites a log, and can be combined with other outpu
     *file = folder.path() + "/./n1.log";
     const Said refused = told(request);
     EXPECT(refused.status == 2);
-    EXPECT(refused.err.find("is one of the logs and would be overwritten") != std::string::npos);
+    EXPECT(refused.err.contains("is one of the logs and would be overwritten"));
     file->clear();
   }
   EXPECT(folder.read("n1.log") == text);
   request.report = folder.at("report.md");
   request.events = true;
-  EXPECT(told(request).out.find("\"term\":2") != std::string::npos);
-  EXPECT(folder.read("report.md").find("n1") != std::string::npos);
+  EXPECT(told(request).out.contains("\"term\":2"));
+  EXPECT(folder.read("report.md").contains("n1"));
   request.group = "nobody";
   const Said unknown = told(request);
   EXPECT(unknown.status == 2);
-  EXPECT(unknown.err.find("called \"nobody\"; these logs contain only one") != std::string::npos);
+  EXPECT(unknown.err.contains("called \"nobody\"; these logs contain only one"));
 }
 
 TEST_CASE("logs --exit-code ends with 1 only if there is trouble") {
@@ -239,9 +237,9 @@ TEST_CASE("logs --anonymise names no host and no file in its errors") {
     request.paths = {folder.write("bank.log", unknown + rest), folder.write("bank.pdf", "%PDF-1.4"),
                      folder.at("bank.gz")};
     const Said errors = told(request);
-    EXPECT(errors.err.find(".log:2") != std::string::npos);
-    EXPECT(errors.err.find("2 files cannot be read") != std::string::npos);
-    EXPECT((errors.err + errors.out).find("bank") == std::string::npos);
+    EXPECT(errors.err.contains(".log:2"));
+    EXPECT(errors.err.contains("2 files cannot be read"));
+    EXPECT(!(errors.err + errors.out).contains("bank"));
   }
 }
 

@@ -124,10 +124,10 @@ TEST_CASE("An archive without hand-ins is reported, and nothing is graded") {
     return std::pair(status, err.str());
   };
   EXPECT(graded({folders}) == std::pair(2, told));
-  EXPECT(folder.read("results.json").find("this archive contains no submission") != std::string::npos);
+  EXPECT(folder.read("results.json").contains("this archive contains no submission"));
   const auto [status, err] = graded({folders, folder.write("essay.txt", "I did it.")});
   EXPECT(status == 1);
-  EXPECT(err.find(told) != std::string::npos);
+  EXPECT(err.contains(told));
 }
 
 TEST_CASE("Damaged files in an archive count towards the limits") {
@@ -203,8 +203,7 @@ TEST_CASE("Grades never overwrite a hand-in, nor earlier grades if nothing could
   EXPECT(graded(folder.path(), ada) ==
          "grade: " + ada + " is a submission and would be overwritten; choose another file\n");
   EXPECT(folder.read("ada.json") == work);
-  EXPECT(graded(folder.at("Wohce3"), folder.write("grades.csv", "earlier")).find("Wohce3") !=
-         std::string::npos);
+  EXPECT(graded(folder.at("Wohce3"), folder.write("grades.csv", "earlier")).contains("Wohce3"));
   EXPECT(folder.read("grades.csv") == "earlier");
 }
 

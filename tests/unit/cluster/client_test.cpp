@@ -62,8 +62,8 @@ TEST_CASE("An answer is read whole, however it arrives") {
   EXPECT(answer.status == 412);
   EXPECT(answer.body == "hello");
   EXPECT(member.request.starts_with("PUT /kv/a HTTP/1.1\r\n"));
-  EXPECT(member.request.find("Authorization: Bearer secret\r\n") != std::string::npos);
-  EXPECT(member.request.find("Content-Length: 3\r\n") != std::string::npos);
+  EXPECT(member.request.contains("Authorization: Bearer secret\r\n"));
+  EXPECT(member.request.contains("Content-Length: 3\r\n"));
 }
 
 TEST_CASE("A member can be asked by its IPv6 address") {

@@ -26,7 +26,7 @@ constexpr const char* kMembers =
 std::string plain_plan() { return std::string(kSettings) + kMembers; }
 
 std::string replaced(std::string text, const std::string& what, const std::string& with) {
-  REQUIRE(text.find(what) != std::string::npos);
+  REQUIRE(text.contains(what));
   for (std::size_t at = 0; (at = text.find(what, at)) != std::string::npos; at += with.size())
     text.replace(at, what.size(), with);
   return text;

@@ -98,7 +98,7 @@ struct Program {
     settle();
   }
   bool asks(const std::string& words) {
-    return screen.has("file_prompt.text") && app.file_menu().prompt.text.find(words) != std::string::npos;
+    return screen.has("file_prompt.text") && app.file_menu().prompt.text.contains(words);
   }
   std::uint64_t digest() { return app.workbench().timeline().digest(); }
 };
@@ -126,7 +126,7 @@ TEST_CASE("the title marks unsaved changes through Save, Undo, Redo and another 
   const lab::Scenario saved = lab::parse_scenario("doc", computer.read()).value();
   EXPECT(saved.expectations.size() == 1);
   EXPECT(saved.moments.size() == 1);
-  EXPECT(computer.read().find(R"("$schema": "schema.json")") != std::string::npos);
+  EXPECT(computer.read().contains(R"("$schema": "schema.json")"));
   lab::Timeline replay(saved);
   replay.run_until(1'500'000);
   program.app.seek(1'500'000);
@@ -266,7 +266,7 @@ TEST_CASE("a lesson reloads when its file is saved, until something else is open
   Program program(computer);
   REQUIRE(output::write_file(path, lesson + "\n## More\n\n```raftarium\n{\n").ok());
   EXPECT(program.files.reload_lesson());
-  EXPECT(program.app.notice().find("is not closed") != std::string::npos);
+  EXPECT(program.app.notice().contains("is not closed"));
   EXPECT(reloads(program, "Restored"));
   EXPECT(program.app.workbench().activity().step() == 2);
   program.steer(cmd::CardButton::Leave);
@@ -460,8 +460,7 @@ TEST_CASE(
     EXPECT_FALSE(program.app.workbench().chrome().notice_is_bad);
     EXPECT(program.screen.view("answer") == then["answer"].get<std::string>());
     EXPECT(program.app.workbench().chrome().card.value().puzzle.value().made.size() == 1);
-    EXPECT(program.app.link_to_task(false).find("&off=" + then["off"].get<std::string>()) !=
-           std::string::npos);
+    EXPECT(program.app.link_to_task(false).contains("&off=" + then["off"].get<std::string>()));
     if (then.contains("digest")) EXPECT(base::hex(program.digest()) == then["digest"].get<std::string>());
   }
 }

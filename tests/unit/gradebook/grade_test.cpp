@@ -91,7 +91,7 @@ TEST_CASE("Each exercise's solution is graded as solved, and each mistake gets i
       const Grade& grade = book.grades.front();
       EXPECT_MESSAGE(grade.refused.empty(), grade.refused);
       EXPECT(grade.solved == samples[i].hears.empty());
-      EXPECT_MESSAGE(grade.says.find(samples[i].hears) != std::string::npos, grade.says);
+      EXPECT_MESSAGE(grade.says.contains(samples[i].hears), grade.says);
     }
   }
 }
@@ -111,9 +111,7 @@ TEST_CASE("Altered hand-ins are refused, even if the seal fits") {
     EXPECT_FALSE(grade.solved);
     return grade.refused;
   };
-  const auto says = [](const std::string& text, const std::string& part) {
-    return text.find(part) != std::string::npos;
-  };
+  const auto says = [](const std::string& text, const std::string& part) { return text.contains(part); };
   const auto acts = [](Json& first) -> Json& { return first["recording"]["actions"]; };
   // Manual actions have the field "step".
   const auto by_hand = [&](Json& first) -> Json& {
@@ -215,7 +213,7 @@ TEST_CASE("Files that are not hand-ins are reported, and the others are graded")
                                {}, nullptr);
   REQUIRE(book.unread.size() == 4);
   EXPECT(book.unread[0].rfind("cut.json:", 0) == 0);
-  EXPECT(book.unread[1].find("it was changed after it was made") != std::string::npos);
+  EXPECT(book.unread[1].contains("it was changed after it was made"));
   EXPECT(book.unread[3].rfind("link.txt: link: ", 0) == 0);
   EXPECT(book.grades.size() == 2);
 }
@@ -240,8 +238,7 @@ TEST_CASE("Links are found in the text of a mail") {
   REQUIRE_MESSAGE(both.ok(), both.error().message);
   EXPECT(both->exercises.size() == 2);
   const std::string two = address(one) + "\n" + address({kBen, {solved("stale_read", kBen)}});
-  EXPECT(read_submission("mail.txt", two).error().message.find("links of one student") !=
-         std::string::npos);
+  EXPECT(read_submission("mail.txt", two).error().message.contains("links of one student"));
 }
 
 TEST_CASE("Students without a readable hand-in are told which files could not be read") {
@@ -251,7 +248,7 @@ TEST_CASE("Students without a readable hand-in are told which files could not be
   const Table table = to_table(book, &*roster);
   REQUIRE(table.rows.size() == 2);
   EXPECT(table.rows[0].back().empty());
-  EXPECT(table.rows[1].back().find("unreadable files: eve.json") != std::string::npos);
+  EXPECT(table.rows[1].back().contains("unreadable files: eve.json"));
 }
 
 TEST_CASE("Class results show the hardest exercises and the students without hand-ins") {
@@ -339,12 +336,12 @@ TEST_CASE("Rosters of common school systems can be read, and are returned with t
     // The table keeps the format of the roster, so that the same system and spreadsheet can read it.
     const std::string csv = to_csv(table);
     const char separator = text[text.find_first_of(",;\t")];
-    EXPECT(csv.find(separator + std::string("longest_log") + separator) != std::string::npos);
+    EXPECT(csv.contains(separator + std::string("longest_log") + separator));
     EXPECT((csv.rfind("\xef\xbb\xbf", 0) == 0) == (text.rfind("\xef\xbb\xbf", 0) == 0));
   }
   const auto none = read_roster("roster.csv", "Color,Size\nred,3\n");
   REQUIRE_FALSE(none.ok());
-  EXPECT(none.error().message.find("expected a column with the students' ids") != std::string::npos);
+  EXPECT(none.error().message.contains("expected a column with the students' ids"));
 }
 
 TEST_CASE("Several ids can belong to one student, and ids that are not on the roster get no marks") {

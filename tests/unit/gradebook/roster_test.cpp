@@ -68,7 +68,7 @@ TEST_CASE("A roster without a header offers no columns") {
   EXPECT(mark_columns(roster).empty());
   const GradeTables tables = to_tables(book, &roster, {"", "Week 3", 1000}).value();
   EXPECT(tables.to_import.rows.at(0).at(3) == "10");
-  for (const std::string& note : tables.notes) EXPECT(note.find("choose") == note.npos);
+  for (const std::string& note : tables.notes) EXPECT(!note.contains("choose"));
   EXPECT(
       to_tables(book, &roster, {"Week 3", "", 0}).error().message.starts_with("the roster has no header"));
 }
@@ -214,8 +214,7 @@ TEST_CASE("The summary counts a wrong first answer under one name, whatever the 
   REQUIRE(mistakes.size() == 1);
   EXPECT(mistakes[0].answer == wrong);
   EXPECT(class_told(book, {}, nullptr)
-             .find("4 students  The longest log: \"" + wrong + "\"  ?scenario=figure_7") !=
-         std::string::npos);
+             .contains("4 students  The longest log: \"" + wrong + "\"  ?scenario=figure_7"));
 }
 
 TEST_CASE("the link that refutes a mistake opens by itself") {

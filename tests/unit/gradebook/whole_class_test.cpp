@@ -236,7 +236,7 @@ TEST_CASE("A class of 180 gets the right marks in five school systems, with ever
       INFO("student ", n, ": ", remarks);
       EXPECT(tables->to_import.rows[above + n][school.mark] == std::to_string(2 * conduct[n].solved));
       const std::string& wanted = conduct[n].remark;
-      EXPECT((wanted.empty() ? remarks.empty() : remarks.find(wanted) != remarks.npos));
+      EXPECT((wanted.empty() ? remarks.empty() : remarks.contains(wanted)));
     }
   }
 }

@@ -85,7 +85,7 @@ TEST_CASE("every bug's scenario shows what it breaks, and passes without the bug
       continue;
     }
     const std::vector<sim::Violation> violations = lab::play(directed_scenario(bug), {}).violations;
-    EXPECT(std::any_of(violations.begin(), violations.end(), [&](const sim::Violation& violation) {
+    EXPECT(std::ranges::any_of(violations, [&](const sim::Violation& violation) {
       return violation.property == property->second;
     }));
   }

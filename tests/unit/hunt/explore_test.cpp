@@ -29,7 +29,7 @@ std::vector<std::uint64_t> fingerprints_in(const sim::World& world) {
   for (const raft::NodeId node : world.members()) all.push_back(world.member(node).fingerprint());
   std::multiset<std::uint64_t> messages;
   for (const auto& [id, flight] : world.flights()) messages.insert(fingerprint_of(flight.message));
-  all.insert(all.end(), messages.begin(), messages.end());
+  all.append_range(messages);
   return all;
 }
 
@@ -40,7 +40,7 @@ std::vector<std::uint64_t> fingerprints_in(const ClusterSpace& space, State stat
   std::multiset<std::uint64_t> messages;
   for (const std::uint32_t number : state.subspan(2 + members))
     messages.insert(fingerprint_of(space.members().message(number)));
-  all.insert(all.end(), messages.begin(), messages.end());
+  all.append_range(messages);
   return all;
 }
 
@@ -78,7 +78,7 @@ TEST_CASE("random walks through the looked-up steps end where a world ends") {
         const auto count = static_cast<std::uint32_t>(next.size());
         const Successors::One& chosen = next[prng.below(3) == 0 ? prng.below(count) : 0];
         moves.push_back(chosen.move);
-        state.assign(next.state(chosen).begin(), next.state(chosen).end());
+        state.assign_range(next.state(chosen));
         REQUIRE_MESSAGE(!space.is_wanted(state), std::string(sim::describe(*space.broken())));
         next.truncate(0);
         space.expand(state, next);
@@ -180,9 +180,8 @@ TEST_CASE("a link that delivers nothing counts as cut") {
     const Explored healed = explore(scenario, {.target = target}).value();
     REQUIRE(healed.scenario.has_value());
     const std::vector<lab::StoryLine> story = story_of(healed);
-    EXPECT(std::any_of(story.begin(), story.end(), [](const lab::StoryLine& line) {
-      return line.why.find("--keep-cuts") != std::string::npos;
-    }));
+    EXPECT(std::ranges::any_of(
+        story, [](const lab::StoryLine& line) { return line.why.contains("--keep-cuts"); }));
   }
 }
 
@@ -203,15 +202,15 @@ TEST_CASE("the story of a counterexample has each move, and explains or leaves o
   CAPTURE(story);
   for (const char* setup :
        {"clock stops", "clock runs", "clock jumps", "link changes", "disk settings", "is delayed"})
-    EXPECT(story.find(setup) == std::string::npos);
+    EXPECT(!story.contains(setup));
   for (const char* told :
        {kHowSearchRuns, "--keep-cuts", "S1's heartbeat timer fires.", "S1 commits x=1 at index 2"})
-    EXPECT(story.find(told) != std::string::npos);
+    EXPECT(story.contains(told));
   const auto& actions = found.scenario->actions;
-  EXPECT(events.size() >= static_cast<std::size_t>(
-                              std::count_if(actions.begin(), actions.end(), [](const lab::Action& action) {
-                                return action.command.kind == sim::Command::Kind::Deliver;
-                              })));
+  EXPECT(events.size() >=
+         static_cast<std::size_t>(std::ranges::count_if(actions, [](const lab::Action& action) {
+           return action.command.kind == sim::Command::Kind::Deliver;
+         })));
 }
 
 TEST_CASE("goals that a state cannot answer, large budgets and broken beginnings are refused") {

@@ -37,9 +37,7 @@ lab::Scenario follow_find(const std::string& wish, lab::Timeline& timeline,
   return *find;
 }
 
-bool has_text(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
+bool has_text(const std::string& text, const std::string& part) { return text.contains(part); }
 
 }  // namespace
 

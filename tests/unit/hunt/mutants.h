@@ -19,7 +19,7 @@ using Texts = std::vector<std::string>;
 inline Texts substitutes_for(const std::string& token, const lab::ChangeableRule& rule) {
   for (const Texts& kin : {Texts{"<", "<=", "==", "!=", ">=", ">"}, Texts{"and", "or"}, Texts{"+", "-"},
                            Texts{"/", "*"}, Texts{"min", "max"}, Texts{"not", ""}}) {
-    if (std::count(kin.begin(), kin.end(), token) > 0) return kin;
+    if (std::ranges::contains(kin, token)) return kin;
   }
   Texts all{base::text('(', token, " + 1)"), base::text('(', token, " - 1)"),
             base::text("(not ", token, ')')};

@@ -35,10 +35,9 @@ TEST_CASE("a violation comes down to a few actions in a small cluster") {
   EXPECT(result.scenario.actions.size() < result.actions_before);
   EXPECT(result.scenario.cluster.members <= 3);
   const lab::Played played = play_from_file(result.scenario);
-  EXPECT(
-      std::any_of(played.violations.begin(), played.violations.end(), [&](const sim::Violation& violation) {
-        return violation.property == result.failure.reason.property;
-      }));
+  EXPECT(std::ranges::contains(
+
+      played.violations, result.failure.reason.property, &sim::Violation::property));
   EXPECT(played.undone.empty());
 }
 

@@ -64,9 +64,9 @@ TEST_CASE("a shard from before version 7 joins only with shards that play its ve
 
 TEST_CASE("a damaged result is read or refused with its place") {
   const std::string whole = to_json(tally_of({1, 2}));
-  EXPECT(
-      read_tally("s.json", "{}").error().message.find("expected the output of `raftarium fuzz --json`") !=
-      std::string::npos);
+  EXPECT(read_tally("s.json", "{}")
+             .error()
+             .message.contains("expected the output of `raftarium fuzz --json`"));
   base::Prng prng(1);
   std::size_t refused = 0;
   for (int i = 0; i < 500; ++i) {

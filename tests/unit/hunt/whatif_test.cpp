@@ -29,7 +29,7 @@ TEST_CASE("what if: voting for the longest log loses a committed entry, and the 
   const lab::RuleVerdict verdict = what_if(rules_with("up_to_date=lastLogIndex >= myLastIndex"));
   EXPECT(verdict.headline == "Unsafe: a committed entry is lost.");
   EXPECT(verdict.sentences.at(0) == "In a separate run of 3 servers, found by the search:");
-  EXPECT(verdict.sentences.at(1).find(" up to date: it ends at entry ") != std::string::npos);
+  EXPECT(verdict.sentences.at(1).contains(" up to date: it ends at entry "));
   expect_evidence(verdict);
   EXPECT(verdict.run->cluster.members == 3);
   EXPECT(verdict.run->actions.size() <= 8);
@@ -78,7 +78,7 @@ TEST_CASE("what if: the guilty rule is named, and an equivalent one is cleared")
       what_if(rules_with("keeps_vote=false\nwins_election=votes >= servers / 2 + 1\nresets_timer=true"));
   EXPECT(verdict.sentences.at(0).starts_with("The cause is your keeps_vote:"));
   EXPECT(verdict.sentences.at(1).starts_with("Your wins_election is equivalent"));
-  EXPECT(verdict.sentences.at(3).find("restarts without its vote") != std::string::npos);
+  EXPECT(verdict.sentences.at(3).contains("restarts without its vote"));
   EXPECT_FALSE(verdict.is_equivalent);
   expect_evidence(verdict);
 }
@@ -96,9 +96,9 @@ TEST_CASE("what if: rules that do harm only together are both named") {
       rules_with("term_after_restart=currentTerm + 100000\n"
                  "may_commit=entryTerm == currentTerm and (copies > servers / 2 or currentTerm > 100000)"));
   EXPECT(verdict.guilty.size() == 2);
-  EXPECT(verdict.sentences.at(0).find(" together") != std::string::npos);
-  EXPECT(verdict.sentences.at(2).find("Your term_after_restart sees currentTerm = ") != std::string::npos);
-  EXPECT(verdict.sentences.at(3).find(" commits entry ") != std::string::npos);
+  EXPECT(verdict.sentences.at(0).contains(" together"));
+  EXPECT(verdict.sentences.at(2).contains("Your term_after_restart sees currentTerm = "));
+  EXPECT(verdict.sentences.at(3).contains(" commits entry "));
   expect_evidence(verdict);
 }
 
@@ -106,8 +106,7 @@ TEST_CASE("what if: an old leader that sends but does not hear must not keep a m
   const lab::RuleVerdict verdict = what_if(rules_with("resets_timer=granted or not isVote"),
                                            {.harm_steps = 0, .progress_runs = 160, .states = 0});
   REQUIRE(verdict.kind == Kind::Stuck);
-  EXPECT(verdict.sentences.at(1).find("resets its election timer for a stale request of S1.") !=
-         std::string::npos);
+  EXPECT(verdict.sentences.at(1).contains("resets its election timer for a stale request of S1."));
   EXPECT(verdict.sentences.back() ==
          "In this run, messages from S2 to S1 and from S3 to S1 keep getting lost.");
   expect_evidence(verdict);
@@ -140,7 +139,7 @@ TEST_CASE("what if: a server that cannot win and times out first must not keep t
 TEST_CASE("what if: a standstill is explained by its elections and leaders") {
   const auto says = [](const std::string& change, const char* words) {
     const WhatIfLimits limits{.harm_steps = 0, .states = 0};
-    return lab::to_json(what_if(rules_with(change), limits)).find(words) != std::string::npos;
+    return lab::to_json(what_if(rules_with(change), limits)).contains(words);
   };
   EXPECT(says("wins_election=false", "no election is won; at the end, there is no leader."));
   EXPECT(says("may_commit=false", "commitIndex 0, and matchIndex "));

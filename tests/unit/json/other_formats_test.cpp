@@ -32,7 +32,7 @@ TEST_CASE("a file in another format gets one error, which names a binary format"
   for (const auto& one : formats) {
     CAPTURE(one.first);
     EXPECT(refusal_of(one.first).starts_with("f:1:1: expected " + one.second));
-    EXPECT(refusal_of(one.first).find('\n') == std::string::npos);
+    EXPECT(!refusal_of(one.first).contains('\n'));
   }
 }
 

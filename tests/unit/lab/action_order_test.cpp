@@ -28,8 +28,7 @@ void expect_all_in_order(Timeline& timeline) {
   timeline.run_until(timeline.scenario().duration_us);
   const auto marks = timeline.action_marks();
   for (const ActionMark& mark : *marks) EXPECT_MESSAGE(mark.state == ActionMark::State::Done, mark.why);
-  EXPECT(std::is_sorted(marks->begin(), marks->end(),
-                        [](const ActionMark& a, const ActionMark& b) { return a.time_us < b.time_us; }));
+  EXPECT(std::ranges::is_sorted(*marks, {}, &ActionMark::time_us));
 }
 
 constexpr const char* kTwoFailovers = R"(

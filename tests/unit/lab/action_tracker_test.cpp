@@ -28,7 +28,7 @@ std::string why_not(const std::string& actions) {
   EXPECT_FALSE(all.ok);
   REQUIRE_FALSE(all.verdicts.empty());
   EXPECT_FALSE(all.verdicts.back().met);
-  EXPECT(all.verdicts.back().why.find(all.undone.front().why) != std::string::npos);
+  EXPECT(all.verdicts.back().why.contains(all.undone.front().why));
   return all.undone.front().what + ": " + all.undone.front().why;
 }
 

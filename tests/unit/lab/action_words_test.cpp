@@ -11,9 +11,7 @@
 namespace raftarium::lab {
 namespace {
 
-void expect_no_key(const std::string& words) {
-  EXPECT_MESSAGE(words.find('_') == std::string::npos, words);
-}
+void expect_no_key(const std::string& words) { EXPECT_MESSAGE(!words.contains('_'), words); }
 
 TEST_CASE("no action, new setting or bug switch is named by its key") {
   const sim::World world = sim::World::create(default_cluster()).value();

@@ -88,9 +88,9 @@ TEST_CASE("formulas: a mistake has its column, and the names that exist") {
   EXPECT(mistake_of("wins_election", "votes >") == "column 8: expected an expression, got the end");
   EXPECT(mistake_of("wins_election", "leaders == 1").starts_with("column 1: expected votes or servers"));
   EXPECT(mistake_of("wins_election", "min(votes) > 1").starts_with("column 10: expected a comma"));
-  EXPECT(mistake_of("may_vote", "votedFor == -1").find("or none for no server") != std::string::npos);
-  EXPECT(mistake_of("may_vote", std::string(400, '(')).find("nested deeper") != std::string::npos);
-  EXPECT(mistake_of("may_vote", std::string(2000, '1')).find("at most 1000 bytes") != std::string::npos);
+  EXPECT(mistake_of("may_vote", "votedFor == -1").contains("or none for no server"));
+  EXPECT(mistake_of("may_vote", std::string(400, '(')).contains("nested deeper"));
+  EXPECT(mistake_of("may_vote", std::string(2000, '1')).contains("at most 1000 bytes"));
 }
 
 TEST_CASE("changed rules: the table agrees with the core, and each tempting change differs") {
@@ -124,7 +124,7 @@ TEST_CASE("changed rules: they are a setting, in files too, and need the paper's
   const Scenario scenario =
       *with_settings(Scenario{.title = "T", .cluster = paper_cluster(), .duration_us = 1000}, longest);
   const std::string json = to_json(scenario, false);
-  EXPECT(json.find(R"("rules":{"up_to_date":"lastLogIndex >= myLastIndex"})") != std::string::npos);
+  EXPECT(json.contains(R"("rules":{"up_to_date":"lastLogIndex >= myLastIndex"})"));
   const sim::WorldConfig read = parse_scenario("s.json", json).value().cluster;
   EXPECT(describe_differences(read, paper_cluster()) == "up_to_date = lastLogIndex >= myLastIndex");
   for (const char* restoring : {"", "paper", rule_called("up_to_date").standard})
@@ -137,8 +137,7 @@ TEST_CASE("changed rules: they are a setting, in files too, and need the paper's
   EXPECT_FALSE(with_settings(read, std::array{SettingChange{"bugs", "second_vote"}}).ok());
   std::string misspelled = json;
   misspelled.replace(json.find("myLastIndex"), 2, "");
-  EXPECT(parse_scenario("s.json", misspelled).error().message.find("cluster.rules.up_to_date") !=
-         std::string::npos);
+  EXPECT(parse_scenario("s.json", misspelled).error().message.contains("cluster.rules.up_to_date"));
 }
 
 TEST_CASE("changed rules: the story tells the decision, and does not give the paper's reason for it") {

@@ -22,7 +22,7 @@ std::string text_of_source(const std::string& path) {
 
 // A handler that asks a rule also calls its overrides.
 bool source_calls(const Definition& caller, const Definition& callee) {
-  const bool overrides = callee.text().find(" override") != std::string_view::npos;
+  const bool overrides = callee.text().contains(" override");
   const std::string wanted = overrides ? base::text("Rules::", callee.short_name()) : callee.name;
   for (std::size_t line = 0; line < caller.lines.size(); ++line) {
     for (const SourceToken& token : source_tokens(caller, line)) {
@@ -48,8 +48,7 @@ const Definition* check_mark_rows(const MarkEntry& entry) {
       EXPECT_MESSAGE((function != nullptr && line_with(row.text, *function)), "not on exactly one line");
     } else if (row.keyword == "like" || row.keyword == "unless") {
       for (const std::string& name : base::words_in(row.text)) {
-        const auto other = std::find_if(mark_entries().begin(), mark_entries().end(),
-                                        [&](const MarkEntry& one) { return one.name == name; });
+        const auto other = std::ranges::find(mark_entries(), name, &MarkEntry::name);
         REQUIRE((other != mark_entries().end()));
         if (row.keyword == "like") function = check_mark_rows(*other);
       }
@@ -78,7 +77,7 @@ std::optional<DecidingLine> expected_line(const std::string& rule, const raft::M
   if (rule == "higher_term")
     return compared("message.term > current_term", "term", message.term, "> currentTerm", before.term(),
                     true);
-  if (rule.find("stale") != std::string::npos)
+  if (rule.contains("stale"))
     return compared("message.term < current_term", "term", message.term, "< currentTerm", before.term(),
                     true);
   if (rule == "vote") {
@@ -112,8 +111,8 @@ std::optional<DecidingLine> expected_line(const std::string& rule, const raft::M
     const raft::Index index = has_committed ? after.commit() : after.commit() + 1;
     const auto copies = [&](const std::vector<raft::NodeId>& half) {
       return static_cast<std::size_t>(
-          std::count_if(now.progress.begin(), now.progress.end(), [&](const raft::ProgressView& peer) {
-            return peer.match >= index && std::count(half.begin(), half.end(), peer.id) > 0;
+          std::ranges::count_if(now.progress, [&](const raft::ProgressView& peer) {
+            return peer.match >= index && std::ranges::contains(half, peer.id);
           }));
     };
     const auto agrees = [&](const auto& half) { return half.empty() || copies(half) > half.size() / 2; };
@@ -198,9 +197,9 @@ struct CodeWatcher {
     };
     if (after.config().bugs.any() || after.bends_rules()) return;
     if (!page.instead.empty()) faults.insert(page.instead);
-    if (std::count_if(after.events().begin(), after.events().end(), is_delivery) != 1) return;
-    const auto flight = before.flights().find(
-        std::find_if(after.events().begin(), after.events().end(), is_delivery)->message_id);
+    if (std::ranges::count_if(after.events(), is_delivery) != 1) return;
+    const auto flight =
+        before.flights().find(std::ranges::find_if(after.events(), is_delivery)->message_id);
     if (flight == before.flights().end() || !after.member(page.node).running()) return;
     const auto expected = expected_line(page.subject, flight->second.message,
                                         before.member(page.node).node(), after.member(page.node).node());
@@ -212,7 +211,7 @@ struct CodeWatcher {
           base::text("entry's term ", term, " == currentTerm ", term, ": true"))
         faults.insert("commit: the terms are not compared");
     }
-    if (shown.code.find(expected->code) == std::string::npos || !shown.values.ends_with(expected->values))
+    if (!shown.code.contains(expected->code) || !shown.values.ends_with(expected->values))
       faults.insert(base::text(page.subject, ": expected ", expected->code, " with ", expected->values,
                                ", got ", shown.code, " with ", shown.values));
   }
@@ -234,8 +233,7 @@ TEST_CASE("code: the text is that of the sources, at the right lines") {
     INFO(one.name);
     if (one.is_file()) EXPECT((one.text() == text_of_source("engine/core/" + one.name)));
     EXPECT((definition_named(one.path)->lines.at(one.number - 1) == one.lines.front()));
-    EXPECT(std::count(one.text().begin(), one.text().end(), '{') ==
-           std::count(one.text().begin(), one.text().end(), '}'));
+    EXPECT(std::ranges::count(one.text(), '{') == std::ranges::count(one.text(), '}'));
   }
 }
 
@@ -301,7 +299,7 @@ TEST_CASE("code: a changed rule or a player's choice takes the place of the rule
   };
   CodeWatcher watcher;
   const auto says = [&](const char* start, const char* end) {
-    return std::any_of(watcher.insteads.begin(), watcher.insteads.end(), [&](const std::string& one) {
+    return std::ranges::any_of(watcher.insteads, [&](const std::string& one) {
       return one.starts_with(start) && one.ends_with(end);
     });
   };

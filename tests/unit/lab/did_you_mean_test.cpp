@@ -84,12 +84,9 @@ TEST_CASE("a word that means something else is not suggested") {
     EXPECT(json::meant_word(one.first, one.second).empty());
   }
   EXPECT(json::meant_word("unisolate", {"isolate", "heal_all"}) == "heal_all");
-  EXPECT(about_action(R"("at_ms": 1, "do": "restore")").find("\"restore\" (there are no backups") !=
-         std::string::npos);
-  EXPECT(about_action(R"("at_ms": 1, "do": "set_link", "node": "S1")").find("a link has two ends") !=
-         std::string::npos);
-  EXPECT(about_action(R"("at_ms": 1.0000000000000000001, "do": "heal_all")").find("a tiny fraction") !=
-         std::string::npos);
+  EXPECT(about_action(R"("at_ms": 1, "do": "restore")").contains("\"restore\" (there are no backups"));
+  EXPECT(about_action(R"("at_ms": 1, "do": "set_link", "node": "S1")").contains("a link has two ends"));
+  EXPECT(about_action(R"("at_ms": 1.0000000000000000001, "do": "heal_all")").contains("a tiny fraction"));
   const auto cluster = parse_scenario(
       "s.json", R"({"raftarium": 1, "title": "T", "duration_ms": 1, "cluster": {"witnesses": 1}})");
   EXPECT(cluster.error().message.ends_with(
@@ -110,7 +107,7 @@ TEST_CASE("members: s1 means S1, and names with the same number are suggested") 
   for (const char* near : {"\"node1\"", "\"n1\"", "\"1\"", "1", "\"server-1\""}) {
     CAPTURE(near);
     EXPECT(about_action(std::string(R"("at_ms": 1, "do": "crash", "node": )") + near)
-               .find("(did you mean \"S1\"?)") != std::string::npos);
+               .contains("(did you mean \"S1\"?)"));
   }
 }
 

@@ -99,7 +99,7 @@ Json meant(const Json& schema, Json value) {
 bool takes(const Json& schema, const Json& property, const Json& taken) {
   const Json has = meant(schema, property);
   const Json wanted = meant(schema, taken);
-  return std::all_of(wanted.items().begin(), wanted.items().end(), [&](const auto& part) {
+  return std::ranges::all_of(wanted.items(), [&](const auto& part) {
     return has.contains(part.key()) && has[part.key()] == part.value();
   });
 }
@@ -180,8 +180,7 @@ void hold_action(Json& schema, Kind kind) {
   if (!required_times.empty()) action["allOf"] = required_times;
   if (kind == Kind::SetLink || kind == Kind::Configure) action["anyOf"] = any_setting_of(row);
   Json old = action.value("required", Json::array());
-  if (!std::is_permutation(old.begin(), old.end(), required.begin(), required.end()))
-    action["required"] = required;
+  if (!std::ranges::is_permutation(old, required)) action["required"] = required;
   if (required.empty()) action.erase("required");
   constexpr std::size_t kMoments = 11;  // fields of every action: its moment, "skip" and "do"
   EXPECT_MESSAGE(action["properties"].size() == kMoments + row.fields.size() + times, place,

@@ -100,7 +100,7 @@ TEST_CASE("a scenario between Markdown fences is read, and errors keep their pos
     const std::string mistaken = std::string(before).append(wrong).append(after);
     EXPECT(told(right) == "title é 😀");
     EXPECT(told(quoted(right)) == "title é 😀");
-    const auto line = 5 + std::count(before.begin(), before.end(), '\n');
+    const auto line = 5 + std::ranges::count(before, '\n');
     EXPECT(told(mistaken).find("s.json:" + std::to_string(line) + ":11: seed: expected") == 0);
     EXPECT(told(quoted(mistaken)).find("s.json:" + std::to_string(line) + ":13: seed: expected") == 0);
   }

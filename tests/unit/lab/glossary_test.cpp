@@ -76,7 +76,7 @@ TEST_CASE("every term is explained in at most two sentences, with a source") {
     std::size_t sentences = 0;
     for (std::size_t i = 0; i < term.says.size(); ++i) {
       const bool ends = i + 1 == term.says.size() || term.says[i + 1] == ' ';
-      if (ends && std::string(".?!").find(term.says[i]) != std::string::npos) ++sentences;
+      if (ends && std::string(".?!").contains(term.says[i])) ++sentences;
     }
     EXPECT(sentences <= 2);
     const bool known = term.source.find("Raft paper") == 0 ||
@@ -89,7 +89,7 @@ TEST_CASE("every term is explained in at most two sentences, with a source") {
 TEST_CASE("no term is explained by words that need an explanation") {
   for (const Term& term : glossary()) {
     for (const std::string& word : words_of(term.says)) {
-      EXPECT_MESSAGE(kPlainWords.find(' ' + word + ' ') != std::string::npos, term.word, ": ", word);
+      EXPECT_MESSAGE(kPlainWords.contains(' ' + word + ' '), term.word, ": ", word);
     }
   }
 }

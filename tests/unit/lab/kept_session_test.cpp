@@ -34,8 +34,7 @@ std::string told(Timeline& t) {
   for (const BranchView& b : branches) {
     t.switch_branch(b.id);
     t.seek_event(b.end_event);
-    const auto parent = std::find_if(branches.begin(), branches.end(),
-                                     [&](const BranchView& other) { return other.id == b.parent; });
+    const auto parent = std::ranges::find(branches, b.parent, &BranchView::id);
     all += "\n" + b.name + " of " + parent->name + " until " + std::to_string(b.end_us) + ", event " +
            std::to_string(b.end_event) + ", " + std::to_string(t.digest()) + ", " +
            std::to_string(t.marks().size()) + " marks, " + std::to_string(t.story(10'000).size()) +
@@ -145,13 +144,13 @@ TEST_CASE("damaged sessions and those of newer versions are refused with the rea
   };
   const auto with = [&](const std::string& old, const std::string& fresh) {
     std::string changed = json;
-    REQUIRE(changed.find(old) != std::string::npos);
+    REQUIRE(changed.contains(old));
     return changed.replace(changed.find(old), old.size(), fresh);
   };
   EXPECT(refusal(json).empty());
-  EXPECT(refusal(with("\"session\":1", "\"session\":2")).find("newer") != std::string::npos);
-  EXPECT(refusal(with("\"crash\"", "\"crush\"")).find("crush") != std::string::npos);
-  EXPECT(refusal(with("\"parent\":0", "\"parent\":7")).find("parent") != std::string::npos);
+  EXPECT(refusal(with("\"session\":1", "\"session\":2")).contains("newer"));
+  EXPECT(refusal(with("\"crash\"", "\"crush\"")).contains("crush"));
+  EXPECT(refusal(with("\"parent\":0", "\"parent\":7")).contains("parent"));
   EXPECT_FALSE(refusal(with("\"step\":", "\"stop\":")).empty());
   EXPECT_FALSE(refusal("").empty());
   EXPECT_FALSE(refusal("{\"session\":1}").empty());

@@ -95,7 +95,7 @@ TEST_CASE("set_link may name one end in every version") {
 
 TEST_CASE("actions that no world could carry out are refused when they are read") {
   const auto says = [](int version, const std::string& action, const char* words) {
-    return refusal_in(version, R"({"at_ms": 0, )" + action + "}").find(words) != std::string::npos;
+    return refusal_in(version, R"({"at_ms": 0, )" + action + "}").contains(words);
   };
   const std::string lying_write = R"("do": "fail_disk", "node": "S1", "call": "write", "fault": "lie")";
   EXPECT(says(7, lying_write, R"("short_write" or "misdirected" for a write, got "lie")"));

@@ -98,10 +98,10 @@ TEST_CASE("all errors of a lesson are reported with their positions") {
 )");
   REQUIRE(!lesson.ok());
   const std::string& what = lesson.error().message;
-  EXPECT_MESSAGE(what.find("bad.md:4:19: ") != std::string::npos, what);
-  EXPECT_MESSAGE(what.find("bad.md:8:") != std::string::npos, what);
-  EXPECT_MESSAGE(what.find("bad.md:12:") != std::string::npos, what);
-  EXPECT_MESSAGE(what.find("crush") != std::string::npos, what);
+  EXPECT_MESSAGE(what.contains("bad.md:4:19: "), what);
+  EXPECT_MESSAGE(what.contains("bad.md:8:"), what);
+  EXPECT_MESSAGE(what.contains("bad.md:12:"), what);
+  EXPECT_MESSAGE(what.contains("crush"), what);
 }
 
 TEST_CASE("a step's experiment is a name or an object, and needs the step's button") {
@@ -115,7 +115,7 @@ TEST_CASE("a step's experiment is a name or an object, and needs the step's butt
   EXPECT_FALSE(with(R"("button": "B", "experiment": 5)").ok());
   EXPECT(with(R"("experiment": "figure_16", "compare": "pre_vote=false")")
              .error()
-             .message.find(R"(experiment: expected no "try", "ask" or "compare")") != std::string::npos);
+             .message.contains(R"(experiment: expected no "try", "ask" or "compare")"));
 }
 
 TEST_CASE("a text that is no lesson is refused") {

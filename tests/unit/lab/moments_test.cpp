@@ -58,21 +58,18 @@ TEST_CASE("moments are read, written back, and kept in links") {
 }
 
 TEST_CASE("errors in a moment are reported with line, column and path") {
-  EXPECT(mistake_in_moment(R"({"at_ms": 5, "name": "", "say": "S"})").find("moments[0].name: ") !=
-         std::string::npos);
-  EXPECT(mistake_in_moment(R"({"at_ms": 5, "name": "N"})").find("say") != std::string::npos);
-  EXPECT(
-      mistake_in_moment(R"({"name": "N", "say": "S"})").find("the field \"at\" is missing (or \"when\")") !=
-      std::string::npos);
+  EXPECT(mistake_in_moment(R"({"at_ms": 5, "name": "", "say": "S"})").contains("moments[0].name: "));
+  EXPECT(mistake_in_moment(R"({"at_ms": 5, "name": "N"})").contains("say"));
+  EXPECT(mistake_in_moment(R"({"name": "N", "say": "S"})")
+             .contains("the field \"at\" is missing (or \"when\")"));
   EXPECT(mistake_in_moment(R"({"at_ms": 3001, "name": "N", "say": "S"})")
-             .find("moments[0].at_ms: expected a moment within") != std::string::npos);
+             .contains("moments[0].at_ms: expected a moment within"));
   EXPECT(mistake_in_moment(R"({"at_ms": 1, "when": "leaders == 1", "name": "N", "say": "S"})")
-             .find("exclude each other") != std::string::npos);
+             .contains("exclude each other"));
   EXPECT(mistake_in_moment(R"({"when": "leader == 1", "name": "N", "say": "S"})").find("s.json:1:") == 0);
-  EXPECT(mistake_in_moment(R"({"at_ms": 5, "nam": "N", "say": "S"})").find("did you mean \"name\"?") !=
-         std::string::npos);
+  EXPECT(mistake_in_moment(R"({"at_ms": 5, "nam": "N", "say": "S"})").contains("did you mean \"name\"?"));
   EXPECT(mistake_in_moment(R"({"at_ms": 5, "name": "N", "say": ")" + std::string(401, 's') + "\"}")
-             .find("400") != std::string::npos);
+             .contains("400"));
 }
 
 TEST_CASE("moments do not change the run") {
@@ -91,7 +88,7 @@ TEST_CASE("moments appear in the story with their times") {
   for (std::size_t i = 0; i < story.size(); ++i) {
     if (i > 0) EXPECT(story[i].time_us >= story[i - 1].time_us);
     if (story[i].what.find("**") == 0) told += story[i].what + ' ' + story[i].why + '\n';
-    if (story[i].what.find(" wins term 1") != std::string::npos) elected_us = story[i].time_us;
+    if (story[i].what.contains(" wins term 1")) elected_us = story[i].time_us;
   }
   EXPECT(told == "** Soon ** Look.\n** A leader ** Who?\n** Later ** Well?\n");
   REQUIRE(played.moments.size() == 3);
@@ -320,7 +317,7 @@ TEST_CASE("what is saved after an action by hand warns of the description and of
   EXPECT(saved_texts(timeline.root_to_save()) == plain);  // a session stores the action as one by hand
   std::string story;
   EXPECT(play(timeline.recording(false), [&](const StoryLine& line) { story += line.why; }).ok);
-  EXPECT(story.find(std::string(kWarned) + "late") != std::string::npos);
+  EXPECT(story.contains(std::string(kWarned) + "late"));
 
   // The next reader's change adds no second warning.
   Timeline opened(timeline.recording(false));

@@ -48,7 +48,7 @@ std::string exported(const Scenario& scenario, ExportFormat format) {
   return text;
 }
 
-bool has(const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; }
+bool has(const std::string& text, std::string_view part) { return text.contains(part); }
 
 TEST_CASE("a name and an S-number mean the same server everywhere, and the name is written") {
   const auto with = [](const std::string& one, const std::string& two, const std::string& three) {

@@ -120,7 +120,7 @@ const std::vector<Sentence>& all_sentences() {
     for (const auto part : {of_violations(), of_the_core(), of_commits(), of_probes(), of_recoveries(),
                             of_snapshots(), of_clients(), of_messages(), of_the_world(), of_waiting(),
                             of_backlogs(), of_mistakes(), of_settings()})
-      list.insert(list.end(), part.begin(), part.end());
+      list.append_range(part);
     return list;
   }();
   return kAll;
@@ -269,7 +269,7 @@ class Silence {
       limit_us_ = std::max(limit_us_, 8 * cluster.of(NodeId(i)).longest_election_us() + 1);
   }
   void hear(const StoryLine& line) {
-    is_told_ = is_told_ || line.what.find(" there has been no leader") != std::string::npos;
+    is_told_ = is_told_ || line.what.contains(" there has been no leader");
   }
   // Returns true once for each such time.
   bool is_too_long(sim::TimeUs now_us) {
@@ -320,7 +320,7 @@ std::string faults_of(const Scenario& scenario, std::map<std::string, std::size_
     silence.hear(line);
     forecasts.hear(world, line);
     std::string fault = fault_of({before.world(), world, line, past}, seen);
-    if ((line.what + line.why).find("ntry 0") != std::string::npos) fault += "there is no entry 0";
+    if ((line.what + line.why).contains("ntry 0")) fault += "there is no entry 0";
     if (fault.empty()) return;
     ++count;
     wrong += text(scenario.name, " at ", line.time_us, " us, event ", line.event, ": ", line.what, " | ",
@@ -408,7 +408,7 @@ namespace {
 
 std::size_t among(const Nodes& voters, const Nodes& have) {
   return static_cast<std::size_t>(
-      std::count_if(voters.begin(), voters.end(), [&](NodeId node) { return raft::contains(have, node); }));
+      std::ranges::count_if(voters, [&](NodeId node) { return raft::contains(have, node); }));
 }
 
 }  // namespace
@@ -443,7 +443,7 @@ std::string request_words(const sim::Request& request) {
 }
 
 bool acted(const sim::World& world, sim::Command::Kind kind, NodeId node) {
-  return std::any_of(world.events().begin(), world.events().end(), [&](const sim::Event& event) {
+  return std::ranges::any_of(world.events(), [&](const sim::Event& event) {
     return event.kind == sim::Event::Kind::Acted && event.command->kind == kind &&
            (node == raft::kNone || event.command->node == node);
   });
@@ -458,7 +458,7 @@ bool may_retry_from(const Said& s, const raft::ProgressView& peer, std::uint64_t
 
 bool was_coming(const sim::World& before, raft::MessageType type, NodeId from, NodeId to,
                 const std::function<bool(const raft::Message&)>& is) {
-  return std::any_of(before.flights().begin(), before.flights().end(), [&](const auto& flight) {
+  return std::ranges::any_of(before.flights(), [&](const auto& flight) {
     const raft::Message& message = flight.second.message;
     return message.type == type && message.from == from && message.to == to && (!is || is(message));
   });

@@ -24,8 +24,9 @@ bool must_apply(const Said& s) {
   if (s.who() != s.line.node || held_request(s) == nullptr) return false;
   const sim::ApplyQueue& queue = *s.after.apply_queue(s.who());
   const sim::TimeUs leaves_us = queue.replies.back().first;
-  const auto writes = std::count_if(
-      queue.writes_us.begin(), queue.writes_us.end(),
+  const auto writes = std::ranges::count_if(
+
+      queue.writes_us,
       [&](sim::TimeUs time_us) { return time_us > s.after.now_us() && time_us <= leaves_us; });
   return s.n() > 0 && s.n() == static_cast<std::uint64_t>(writes) &&
          s.n() <= status(s.after, s.who()).hard_state.commit.value() &&

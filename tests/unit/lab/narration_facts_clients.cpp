@@ -20,7 +20,7 @@ const sim::Request* request_of(const Said& s) {
     if (event.request == 0) continue;
     const sim::Request& request = s.after.requests()[event.request - 1];
     const std::string words = request_words(request).substr(0, 30);
-    if (s.line.what.find(words) != std::string::npos) return &request;
+    if (s.line.what.contains(words)) return &request;
   }
   return nullptr;
 }
@@ -55,12 +55,11 @@ bool took_effect_as(const sim::World& world, const sim::Request& write, std::uin
   if (!member.running() || index < member.node().first_index().value() || !world.violations().empty())
     return true;
   const auto found = member.node().entries(member.node().first_index(), write.index + 1, raft::kNoLimit);
-  const auto first =
-      std::find_if(found.entries.begin(), found.entries.end(), [&](const raft::Entry& entry) {
-        if (entry.type != raft::EntryType::Normal || entry.data.empty()) return false;
-        const auto command = kv::decode(entry.data);
-        return command.ok() && command->client == write.command.client;
-      });
+  const auto first = std::ranges::find_if(found.entries, [&](const raft::Entry& entry) {
+    if (entry.type != raft::EntryType::Normal || entry.data.empty()) return false;
+    const auto command = kv::decode(entry.data);
+    return command.ok() && command->client == write.command.client;
+  });
   return first != found.entries.end() && first->index.value() == index;
 }
 
@@ -104,7 +103,7 @@ bool is_linearizable_by_lease(const Said&, const sim::Request& r) {
 }
 
 bool refused_with(const Said& s, raft::Refusal refusal) {
-  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& event) {
+  return std::ranges::any_of(s.after.events(), [&](const sim::Event& event) {
     return event.kind == sim::Event::Kind::RequestRefused && event.refusal == refusal;
   });
 }
@@ -153,8 +152,8 @@ bool misses_a_write(const sim::World& world, const sim::Request& read) {
     return r.kind == sim::Request::Kind::Delete ? !read.found : read.found && r.written() == read.value;
   };
   const auto& all = world.requests();
-  return std::any_of(all.begin(), all.end(), [&](const sim::Request& write) {
-    return is_hidden_from(read, write) && std::none_of(all.begin(), all.end(), [&](const sim::Request& r) {
+  return std::ranges::any_of(all, [&](const sim::Request& write) {
+    return is_hidden_from(read, write) && std::ranges::none_of(all, [&](const sim::Request& r) {
              return explains(r) &&
                     (r.state != State::Committed || r.no_session || r.done_us >= write.sent_us);
            });
@@ -169,7 +168,7 @@ bool is_read_by_index(const Said& s, const sim::Request& r) {
 // violation, members may have different entries at one index.
 bool is_stale(const sim::World& world, const sim::Request& read) {
   const auto& all = world.requests();
-  return std::any_of(all.begin(), all.end(), [&](const sim::Request& write) {
+  return std::ranges::any_of(all, [&](const sim::Request& write) {
     return is_hidden_from(read, write) &&
            (read.index < write.effect_index() || !world.violations().empty());
   });
@@ -208,7 +207,7 @@ const sim::Request* request_sent_then(const Said& s) {
     if (id == 0 || id > s.after.requests().size()) continue;
     const sim::Request& request = s.after.requests()[id - 1];
     if (request.sent_us / 1000 == s.words.time.front() / 1000 &&
-        s.line.what.find(request_words(request).substr(0, 30)) != std::string::npos)
+        s.line.what.contains(request_words(request).substr(0, 30)))
       return &request;
   }
   return nullptr;
@@ -217,8 +216,7 @@ const sim::Request* request_sent_then(const Said& s) {
 bool is_overtaken_read(const Said& s) {
   const sim::Request* read = request_sent_then(s);
   const auto& all = s.after.requests();
-  return read != nullptr && read->is_read() &&
-         std::any_of(all.begin(), all.end(), [&](const sim::Request& write) {
+  return read != nullptr && read->is_read() && std::ranges::any_of(all, [&](const sim::Request& write) {
            return write.state == State::Committed && write.done_us > read->sent_us &&
                   write.key() == read->key() &&
                   request_words(write).substr(0, 30) == s.words.text.front().substr(0, 30);
@@ -275,7 +273,7 @@ constexpr Sentence kClients[] = {
     {"{S} has redirected {*} to {S}.",
      [](const Said& s) {
        const auto& requests = s.after.requests();
-       return std::any_of(requests.begin(), requests.end(), [&](const sim::Request& request) {
+       return std::ranges::any_of(requests, [&](const sim::Request& request) {
          if (request.redirects == 0 || request.at != s.who(1)) return false;
          const sim::Request& was = s.before.requests()[request.id - 1];
          return was.at == s.who() && was.refusal == raft::Refusal::NotLeader &&
@@ -285,7 +283,7 @@ constexpr Sentence kClients[] = {
     {"Only the leader serves clients.",
      [](const Said& s) { return !s.after.config().uses(raft::DialectOption::ForwardRequests); }},
     {"A follower names the leader that it last heard from (§8).",
-     [](const Said& s) { return s.line.what.find(" has redirected ") != std::string::npos; }},
+     [](const Said& s) { return s.line.what.contains(" has redirected "); }},
     // What the server that is asked will do.
     {"That server answers from its own state, and asks nobody.",
      [](const Said& s) { return asked(s).is_read() && asked(s).mode == member::ReadMode::Serializable; }},
@@ -378,9 +376,8 @@ constexpr Sentence kClients[] = {
     {"The setting lease_reads replaces ReadIndex with the lease.",
      [](const Said& s) {
        const Nodes all = s.after.members();
-       return about(s, is_linearizable_by_lease) && std::any_of(all.begin(), all.end(), [&](NodeId node) {
-                return s.after.config().of(node).lease_reads;
-              });
+       return about(s, is_linearizable_by_lease) &&
+              std::ranges::any_of(all, [&](NodeId node) { return s.after.config().of(node).lease_reads; });
      }},
     {"{S} has not applied any entry, so the result may be stale.",
      [](const Said& s) {
@@ -438,7 +435,7 @@ constexpr Sentence kClients[] = {
      [](const Said& s) {
        return about(s, [](const Said& said, const sim::Request& read) {
          const auto& all = said.after.requests();
-         return std::any_of(all.begin(), all.end(), [&](const sim::Request& write) {
+         return std::ranges::any_of(all, [&](const sim::Request& write) {
            return is_hidden_from(read, write) &&
                   request_words(write).substr(0, 30) == said.words.text.front().substr(0, 30);
          });

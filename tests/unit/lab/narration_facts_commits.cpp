@@ -29,7 +29,7 @@ Nodes known_holders(const raft::Status& leader, std::uint64_t index) {
 Nodes counted_in_vain(const Said& s) {
   const raft::Status leader = status(s.after, s.line.node);
   const std::uint64_t index = committed_index(s);
-  const raft::Term of_term = s.line.what.find(" at index ") != std::string::npos
+  const raft::Term of_term = s.line.what.contains(" at index ")
                                  ? term_at(s.after, s.line.node, index)
                                  : raft::Term(number_after(s.line.what, "of term "));
   Nodes nodes = known_holders(leader, index);
@@ -104,8 +104,7 @@ constexpr Sentence kCommits[] = {
        const raft::Status now = status(s.after, s.line.node);
        const std::uint64_t index = committed_index(s);
        return s.words.text.front() == share(now.conf_state, known_holders(now, index)) &&
-              s.words.text.front().find("not a majority") == std::string::npos &&
-              counted_in_vain(s).empty() &&
+              !s.words.text.front().contains("not a majority") && counted_in_vain(s).empty() &&
               (term_at(s.after, s.line.node, index) == now.hard_state.term ||
                now.first_index.value() > index);
      }},

@@ -78,7 +78,7 @@ bool leaves_nobody(const Said& s) {
     for (const sim::Change& change : event.command->changes) {
       const bool leaves =
           change.kind == sim::Change::Kind::Remove || change.kind == sim::Change::Kind::AddLearner;
-      if (leaves) voters.erase(std::remove(voters.begin(), voters.end(), change.node), voters.end());
+      if (leaves) std::erase(voters, change.node);
     }
   }
   return voters.empty();
@@ -86,8 +86,8 @@ bool leaves_nobody(const Said& s) {
 
 bool was_passed_on(const Said& s) {
   const Nodes all = s.before.members();
-  return std::any_of(all.begin(), all.end(),
-                     [&](NodeId from) { return was_coming(s.before, Type::MsgProp, from, s.line.node); });
+  return std::ranges::any_of(
+      all, [&](NodeId from) { return was_coming(s.before, Type::MsgProp, from, s.line.node); });
 }
 
 // A machine that joins under an old name may apply committed changes to another configuration than the others did.
@@ -159,7 +159,7 @@ bool is_left_unanswered(const Said& s) {
   // A step that works off a backlog may answer other requests.
   const auto& events = s.after.events();
   const bool has_backlog = caught_up(s, s.who()) || s.before.sync_ends_us(s.who()).has_value();
-  return (has_backlog || std::none_of(events.begin(), events.end(), is_reply)) &&
+  return (has_backlog || std::ranges::none_of(events, is_reply)) &&
          was_coming(s.before, kRequest, s.who(1), s.who(0),
                     [&](const raft::Message& m) { return m.term.value() == s.n(); });
 }
@@ -295,8 +295,7 @@ constexpr Sentence kCore[] = {
        const Nodes yes = answered(s, Type::MsgVoteResp, s.who());
        return voters.size() > 1 && s.n() == s.line.term.value() &&
               role(s.before, s.who()) != raft::Role::Leader &&
-              std::all_of(voters.begin(), voters.end(),
-                          [&](NodeId node) { return raft::contains(yes, node); });
+              std::ranges::all_of(voters, [&](NodeId node) { return raft::contains(yes, node); });
      }},
     {"{S} wins term {n} with the vote from {S}.",
      [](const Said& s) {
@@ -391,8 +390,7 @@ constexpr Sentence kCore[] = {
          return e.kind == sim::Event::Kind::Raft && e.node == s.line.node &&
                 e.raft.kind == raft::Event::Kind::BecameLeader && e.raft.term.value() == s.n();
        };
-       return (leads(s.before, s.line.node, s.n()) ||
-               std::any_of(s.after.events().begin(), s.after.events().end(), wins)) &&
+       return (leads(s.before, s.line.node, s.n()) || std::ranges::any_of(s.after.events(), wins)) &&
               !leads(s.after, s.line.node, s.n());
      }},
     {"Each server has one vote per term, and in term {n} it voted for {S}.",
@@ -553,7 +551,7 @@ constexpr Sentence kCore[] = {
     {"The configuration has changed since this change was proposed.",
      [](const Said& s) {
        return caught_up(s, s.line.node) ||
-              std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& event) {
+              std::ranges::any_of(s.after.events(), [&](const sim::Event& event) {
                 return event.kind == sim::Event::Kind::Delivered &&
                        event.message_type == raft::MessageType::MsgProp &&
                        s.before.flights().at(event.message_id).message.epoch <

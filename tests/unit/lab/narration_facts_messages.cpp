@@ -66,7 +66,7 @@ bool names_its_message(const Said& s) {
 }
 
 bool is_lost(const Said& s) {
-  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& e) {
+  return std::ranges::any_of(s.after.events(), [&](const sim::Event& e) {
     return e.kind == sim::Event::Kind::Lost && names(s, e.node, e.peer, e.message_type, e.message_reject);
   });
 }
@@ -92,7 +92,7 @@ Fate fate_of(const Said& s) {
                            passes(world, flight->second.message.from, to);
     return is_queued ? Fate::Arrives : Fate::Waits;
   }
-  const bool lost = std::any_of(world.events().begin(), world.events().end(), [&](const sim::Event& e) {
+  const bool lost = std::ranges::any_of(world.events(), [&](const sim::Event& e) {
     return e.kind == sim::Event::Kind::Lost && e.message_id == id;
   });
   return lost ? Fate::Lost : Fate::Arrives;
@@ -100,7 +100,7 @@ Fate fate_of(const Said& s) {
 
 // True if such a message has reached the line's member in this step.
 bool has_delivered(const Said& s, NodeId from, const std::function<bool(const sim::Event&)>& is) {
-  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& e) {
+  return std::ranges::any_of(s.after.events(), [&](const sim::Event& e) {
     return e.kind == sim::Event::Kind::Delivered && e.node == s.line.node && e.peer == from && is(e);
   });
 }
@@ -122,8 +122,8 @@ bool commits_change(const Said& s) {
   if (first < now.first_index) return true;  // compacted since
   const auto read =
       s.after.member(s.line.node).node().entries(first, now.hard_state.commit + 1, raft::kNoLimit);
-  return std::any_of(read.entries.begin(), read.entries.end(),
-                     [](const raft::Entry& entry) { return entry.type != raft::EntryType::Normal; });
+  return std::ranges::any_of(
+      read.entries, [](const raft::Entry& entry) { return entry.type != raft::EntryType::Normal; });
 }
 
 constexpr Sentence kMessages[] = {
@@ -145,9 +145,9 @@ constexpr Sentence kMessages[] = {
      [](const Said& s) {
        const Nodes& late = s.words.lists.front();
        return s.after.config().version < 8 &&
-              std::all_of(
-                  late.begin(), late.end(),
-                  [&](NodeId voter) { return has_pre_voted(s, voter, s.line.term.value() - 1); });
+              std::ranges::all_of(
+
+                  late, [&](NodeId voter) { return has_pre_voted(s, voter, s.line.term.value() - 1); });
      }},
     {"{S}'s {*} is lost.", is_lost},
     {"It was dropped on purpose.",

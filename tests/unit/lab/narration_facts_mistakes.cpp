@@ -51,7 +51,7 @@ bool was_asked_for_vote(const Said& s, const std::function<bool(const raft::Mess
 }
 
 bool has_sent_to_peer(const Said& s, Sent type) {
-  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& event) {
+  return std::ranges::any_of(s.after.events(), [&](const sim::Event& event) {
     const bool leaves = event.kind == sim::Event::Kind::Sent || event.kind == sim::Event::Kind::Lost;
     return leaves && event.node == s.who() && event.peer == s.who(1) && event.message_type == type;
   });

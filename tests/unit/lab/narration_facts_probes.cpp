@@ -9,7 +9,7 @@ namespace raftarium::lab::facts {
 namespace {
 
 bool is_sent_entries(const Said& s, NodeId from, NodeId to) {
-  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& e) {
+  return std::ranges::any_of(s.after.events(), [&](const sim::Event& e) {
     return e.kind == sim::Event::Kind::Sent && e.node == from && e.peer == to &&
            (e.message_entries > 0 || e.message_type == raft::MessageType::MsgSnap);
   });

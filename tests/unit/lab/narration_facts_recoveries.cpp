@@ -58,8 +58,9 @@ bool sends_missing(const Said& s, std::uint64_t first, std::uint64_t last) {
              term_at(s.after, follower, entry.index.value()) != entry.term;
     };
     return m.index.value() < first && m.index.value() + m.entries.size() == last &&
-           std::all_of(
-               m.entries.begin(), m.entries.end(),
+           std::ranges::all_of(
+
+               m.entries,
                [&](const raft::Entry& entry) {
                  return is_missing(entry) == (entry.index.value() >= first);
                });
@@ -76,7 +77,7 @@ std::uint64_t last_sent(const Said& s) {
 
 template <bool kIsOne>
 bool are_committed(const Said& s) {
-  return (s.line.what.find(" entry ") != std::string::npos) == kIsOne &&
+  return (s.line.what.contains(" entry ")) == kIsOne &&
          last_sent(s) <= status(s.after, s.line.node).hard_state.commit.value();
 }
 
@@ -111,7 +112,7 @@ bool leads_too_few(const Said& s) {
 
 bool nobody_reaches_majority(const Said& s) {
   const Nodes all = s.after.members();
-  return std::all_of(all.begin(), all.end(), [&](NodeId node) {
+  return std::ranges::all_of(all, [&](NodeId node) {
     return s.after.process(node) != Process::Running || is_cut_off(s.after, node);
   });
 }
@@ -122,10 +123,10 @@ bool are_few_running(const Said& s) {
   std::erase_if(up, [&](NodeId node) { return s.after.process(node) != Process::Running; });
   raft::Index most;
   for (const NodeId node : up) most = std::max(most, status(s.after, node).hard_state.commit);
-  return 2 * s.n(0) <= s.n(1) && std::any_of(up.begin(), up.end(), [&](NodeId node) {
+  return 2 * s.n(0) <= s.n(1) && std::ranges::any_of(up, [&](NodeId node) {
            const raft::Status own = status(s.after, node);
-           const auto count = std::count_if(up.begin(), up.end(),
-                                            [&](NodeId other) { return own.conf_state.has_voter(other); });
+           const auto count =
+               std::ranges::count_if(up, [&](NodeId other) { return own.conf_state.has_voter(other); });
            return own.hard_state.commit == most && own.conf_state.voters.size() == s.n(1) &&
                   std::cmp_equal(count, s.n(0));
          });
@@ -159,7 +160,7 @@ bool has_too_few_left(const Said& s, NodeId candidate) {
 bool have_newer_logs(const Said& s) {
   const NodeId candidate = named(s.line, 0).front();
   const Nodes& voters = s.words.lists.front();
-  return has_too_few_left(s, candidate) && std::all_of(voters.begin(), voters.end(), [&](NodeId voter) {
+  return has_too_few_left(s, candidate) && std::ranges::all_of(voters, [&](NodeId voter) {
            return has_newer_log(s.after, voter, candidate);
          });
 }
@@ -230,12 +231,12 @@ constexpr Sentence kRecoveries[] = {
      [](const Said& s) {
        const Nodes& all = s.words.lists.front();
        return all.size() > 1 && s.n() == s.line.term.value() && !s.past.won_terms.contains(s.line.term) &&
-              std::all_of(all.begin(), all.end(), [&](NodeId node) { return is_candidate(s, node); });
+              std::ranges::all_of(all, [&](NodeId node) { return is_candidate(s, node); });
      }},
     {"Each server has one vote per term, and too few are left for a majority.",
      [](const Said& s) {
        const Nodes all = named(s.line, 0);
-       return std::all_of(all.begin(), all.end(), [&](NodeId node) { return has_too_few_left(s, node); });
+       return std::ranges::all_of(all, [&](NodeId node) { return has_too_few_left(s, node); });
      }},
     {"The next timeout starts a new election.",
      [](const Said& s) { return !s.past.won_terms.contains(s.line.term); }},

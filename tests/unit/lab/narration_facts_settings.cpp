@@ -69,8 +69,7 @@ std::string keyword_of(const sim::Field& field) {
 std::int64_t value_in(const std::string& clause) {
   const std::size_t digit = clause.find_first_of("0123456789");
   if (digit == std::string::npos) {
-    const bool denies = clause.starts_with("no ") || clause.find(" not ") != std::string::npos ||
-                        clause.find(" any ") != std::string::npos;
+    const bool denies = clause.starts_with("no ") || clause.contains(" not ") || clause.contains(" any ");
     return denies ? 0 : 1;
   }
   char* end = nullptr;
@@ -85,7 +84,7 @@ std::int64_t value_in(const std::string& clause) {
 bool states(const std::string& list, const sim::Field& field, std::int64_t value) {
   std::istringstream clauses(list);
   for (std::string clause; std::getline(clauses >> std::ws, clause, ';');) {
-    if (clause.find(keyword_of(field)) != std::string::npos && value_in(clause) == value) return true;
+    if (clause.contains(keyword_of(field)) && value_in(clause) == value) return true;
   }
   return false;
 }
@@ -102,7 +101,7 @@ bool changes_only_listed(const Said& s) {
       if (!states(listed, field, field.get(after[i]))) return false;
     }
   }
-  return listed.find('_') == std::string::npos;
+  return !listed.contains('_');
 }
 
 const Sentence kSettingSentences[] = {

@@ -32,7 +32,7 @@ bool recovers(const Said& s, std::uint64_t last) {
 
 bool has_two_transfers(const Said& s) {
   const auto& flights = s.after.flights();
-  return std::count_if(flights.begin(), flights.end(), [&](const auto& flight) {
+  return std::ranges::count_if(flights, [&](const auto& flight) {
            const raft::Message& m = flight.second.message;
            return m.type == Type::MsgSnap && m.from == s.who(0) && m.to == s.who(1);
          }) > 1;

@@ -86,8 +86,7 @@ TEST_CASE(
           seen);
   for (const char* begin :
        {"A rejection from {S} arrived late", "One attempt of {S}", "It was still the leader"})
-    EXPECT_MESSAGE(std::any_of(seen.begin(), seen.end(),
-                               [&](const auto& one) { return one.first.starts_with(begin); }),
+    EXPECT_MESSAGE(std::ranges::any_of(seen, [&](const auto& one) { return one.first.starts_with(begin); }),
                    begin);
 }
 

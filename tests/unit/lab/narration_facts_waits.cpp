@@ -16,13 +16,12 @@ using Process = sim::ProcessState;
 const Nodes& nodes(const Said& s) { return s.words.lists.back(); }
 
 bool all_are(const Said& s, Process process) {
-  return std::all_of(nodes(s).begin(), nodes(s).end(),
-                     [&](NodeId node) { return s.after.process(node) == process; });
+  return std::ranges::all_of(nodes(s), [&](NodeId node) { return s.after.process(node) == process; });
 }
 
 template <class Is>
 bool all_of_them(const Said& s, const Is& is) {
-  return std::all_of(nodes(s).begin(), nodes(s).end(), is);
+  return std::ranges::all_of(nodes(s), is);
 }
 
 // The claim holds, and the verb agrees with the list before it.
@@ -119,7 +118,7 @@ bool do_not_stand(const Said& s) {
 
 // What has passed between a voter and the line's candidate, in requests of the kind that the line is about.
 Exchange exchange_with(const Said& s, NodeId voter) {
-  const bool pre_vote = s.line.why.find(" started a pre-vote: ") != std::string::npos;
+  const bool pre_vote = s.line.why.contains(" started a pre-vote: ");
   const auto found = s.past.exchanges.find({voter, s.line.node, pre_vote});
   return found == s.past.exchanges.end() ? Exchange{} : found->second;
 }
@@ -202,8 +201,7 @@ bool are_not_counted(const Said& s) {
 
 std::uint64_t waiting(const sim::World& world) {
   return static_cast<std::uint64_t>(
-      std::count_if(world.requests().begin(), world.requests().end(),
-                    [](const sim::Request& r) { return r.state == sim::RequestState::Waiting; }));
+      std::ranges::count(world.requests(), sim::RequestState::Waiting, &sim::Request::state));
 }
 
 const member::Member* most_committed(const sim::World& world) {
@@ -224,7 +222,7 @@ raft::ConfState counted(const Said& s) {
 
 bool are_known_to_have(const Said& s, const Nodes& have, std::uint64_t index) {
   const raft::Status leader = status(s.after, s.line.node);
-  return std::all_of(have.begin(), have.end(), [&](NodeId node) {
+  return std::ranges::all_of(have, [&](NodeId node) {
     const auto* peer = progress(leader, node);
     return peer != nullptr && peer->match.value() >= index;
   });
@@ -266,7 +264,7 @@ std::optional<Nodes> givers(const Said& s, const std::string& noun) {
     return named;
   if (lead != own + (named.empty() ? "" : named.size() == 1 ? " and that of" : " and those of"))
     return std::nullopt;
-  named.insert(std::lower_bound(named.begin(), named.end(), s.line.node), s.line.node);
+  named.insert(std::ranges::lower_bound(named, s.line.node), s.line.node);
   return named;
 }
 
@@ -278,7 +276,7 @@ bool falls_short(const Said& s, const Nodes& have) {
   std::vector<std::uint64_t> numbers;
   for (const Nodes* half : {&now.voters_outgoing, &now.voters}) {
     const auto count =
-        std::count_if(half->begin(), half->end(), [&](NodeId node) { return raft::contains(have, node); });
+        std::ranges::count_if(*half, [&](NodeId node) { return raft::contains(have, node); });
     numbers.insert(numbers.end(), {half->size() / 2 + 1, half->size(), static_cast<std::uint64_t>(count)});
   }
   return numbers == s.words.n;
@@ -286,7 +284,7 @@ bool falls_short(const Said& s, const Nodes& have) {
 
 bool lacks_votes(const Said& s) {
   const auto have = givers(s, "vote");
-  return have && falls_short(s, *have) && std::all_of(have->begin(), have->end(), [&](NodeId node) {
+  return have && falls_short(s, *have) && std::ranges::all_of(*have, [&](NodeId node) {
            return node == s.line.node || exchange_with(s, node).replied_us.has_value();
          });
 }
@@ -327,7 +325,7 @@ constexpr Sentence kWaiting[] = {
      [](const Said& s) {
        const raft::ConfState now = counted(s);
        const Nodes all = s.after.members();
-       return std::none_of(all.begin(), all.end(), [&](NodeId node) {
+       return std::ranges::none_of(all, [&](NodeId node) {
          const bool asks = role(s.after, node) == raft::Role::Candidate ||
                            role(s.after, node) == raft::Role::PreCandidate;
          return asks && s.after.process(node) == Process::Running && now.has_voter(node);
@@ -394,7 +392,7 @@ constexpr Sentence kWaiting[] = {
        const bool is_grouped =
            s.after.config().of(s.line.node).blocking_storage && s.after.backlog(s.line.node) > 0;
        return (s.after.sync_ends_us(s.line.node).has_value() || is_grouped) &&
-              std::none_of(s.after.flights().begin(), s.after.flights().end(), is_request);
+              std::ranges::none_of(s.after.flights(), is_request);
      }},
     {"The RequestVote to {S&} waits for the disk of {S}.",
      [](const Said& s) { return s.who() == s.line.node && s.after.sync_ends_us(s.who()).has_value(); }},

@@ -34,14 +34,13 @@ bool is_empty_disk(const sim::World& world, NodeId node) {
 }
 
 bool lost_with(const Said& s, sim::LossReason reason) {
-  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& event) {
+  return std::ranges::any_of(s.after.events(), [&](const sim::Event& event) {
     return event.kind == sim::Event::Kind::Lost && event.loss == reason;
   });
 }
 
 bool told(const Said& s, sim::Event::Kind kind) {
-  return std::any_of(s.after.events().begin(), s.after.events().end(),
-                     [&](const sim::Event& event) { return event.kind == kind; });
+  return std::ranges::contains(s.after.events(), kind, &sim::Event::kind);
 }
 
 // True if members reach exactly those on their side of "S1, S2 | S3".
@@ -112,8 +111,9 @@ bool are_forced_entries(const Said& s, std::uint64_t first, std::uint64_t last, 
   const bool had_them =
       last_saved(s.before, who(s)).value() == last && term_at(s.before, who(s), last).value() == of_term;
   return !had_them && term_at(s.after, who(s), first - 1).value() < of_term &&
-         std::all_of(
-             found.entries.begin(), found.entries.end(),
+         std::ranges::all_of(
+
+             found.entries,
              [&](const raft::Entry& entry) {
                return entry.term.value() == of_term && entry.type != raft::EntryType::Normal;
              });
@@ -144,8 +144,8 @@ std::vector<const sim::Request*> writes_lost_by_disk(const Said& s) {
 bool is_broken(const Said& s) { return !s.before.violations().empty(); }
 
 bool names_last(const Said& s, const std::vector<const sim::Request*>& writes) {
-  const auto last = std::max_element(writes.begin(), writes.end(),
-                                     [](const auto* a, const auto* b) { return a->index < b->index; });
+  const auto last =
+      std::ranges::max_element(writes, [](const auto* a, const auto* b) { return a->index < b->index; });
   return !writes.empty() && writes.size() == s.n() &&
          s.words.text.front().substr(0, 30) == request_words(**last).substr(0, 30);
 }
@@ -305,12 +305,12 @@ constexpr Sentence kWorld[] = {
     {"Warning: no majority of the remaining voters ({Ss}) is running and connected.",
      [](const Said& s) {
        const Nodes& voters = s.words.lists.front();
-       return !raft::contains(voters, who(s)) && std::none_of(voters.begin(), voters.end(), [&](NodeId a) {
+       return !raft::contains(voters, who(s)) && std::ranges::none_of(voters, [&](NodeId a) {
          const auto replies = [&](NodeId b) {
            return s.after.process(b) == sim::ProcessState::Running &&
                   (a == b || (passes(s.after, a, b) && passes(s.after, b, a)));
          };
-         return replies(a) && 2 * std::count_if(voters.begin(), voters.end(), replies) > std::ssize(voters);
+         return replies(a) && 2 * std::ranges::count_if(voters, replies) > std::ssize(voters);
        });
      }},
     {"{S}'s process becomes slow.",
@@ -333,9 +333,8 @@ constexpr Sentence kWorld[] = {
     {"{S} is isolated from all other servers.",
      [](const Said& s) {
        const Nodes all = s.after.members();
-       return std::none_of(all.begin(), all.end(), [&](NodeId node) {
-         return node != s.who() && s.after.network().connected(node, s.who());
-       });
+       return std::ranges::none_of(
+           all, [&](NodeId node) { return node != s.who() && s.after.network().connected(node, s.who()); });
      }},
     {"Messages are lost in both directions.", done<Kind::Isolate>},
     {"The link {S}→{S} is cut.",
@@ -359,9 +358,8 @@ constexpr Sentence kWorld[] = {
     {"No link is cut any more.",
      [](const Said& s) {
        const Nodes all = s.after.members();
-       return std::all_of(all.begin(), all.end(), [&](NodeId from) {
-         return std::all_of(all.begin(), all.end(),
-                            [&](NodeId to) { return s.after.network().connected(from, to); });
+       return std::ranges::all_of(all, [&](NodeId from) {
+         return std::ranges::all_of(all, [&](NodeId to) { return s.after.network().connected(from, to); });
        });
      }},
     {"Every link changes.", done<Kind::SetLink>},
@@ -432,8 +430,8 @@ constexpr Sentence kWorld[] = {
        const auto& disk = command(s).disk;
        const bool none = disk.sync_min_us + disk.sync_mean_us == 0;
        const std::string& text = s.words.text.front();
-       return (text.find("no time") == 0) == none && text.find(" 0 ms") == std::string::npos &&
-              (text.find("it is full") != std::string::npos) == disk.full;
+       return (text.find("no time") == 0) == none && !text.contains(" 0 ms") &&
+              (text.contains("it is full")) == disk.full;
      }},
     {"The next {*} of {S}'s disk will fail: {*}.", done<Kind::FailDisk>},
     {"{S} will lose power during its next sync of entries.", done<Kind::TearWrite>},
@@ -450,7 +448,7 @@ constexpr Sentence kWorld[] = {
     {"Checksums show where the last whole write ends.", has_cut_torn_tail},
     {"Its recovery reports: {*}.",
      [](const Said& s) {
-       return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& event) {
+       return std::ranges::any_of(s.after.events(), [&](const sim::Event& event) {
          return event.kind == sim::Event::Kind::Recovered && event.text == s.words.text.front();
        });
      }},

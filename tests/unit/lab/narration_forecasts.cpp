@@ -29,12 +29,11 @@ bool answers(const sim::World& world, const sim::Event& event, std::uint64_t req
 }  // namespace
 
 std::string Forecasts::check(const sim::World& world) {
-  if (std::any_of(world.events().begin(), world.events().end(), changes_cluster)) open_.clear();
+  if (std::ranges::any_of(world.events(), changes_cluster)) open_.clear();
   std::string wrong;
   std::erase_if(open_, [&](const Forecast& forecast) {
-    const bool is_refuted =
-        std::any_of(world.events().begin(), world.events().end(),
-                    [&](const sim::Event& e) { return forecast.is_refuted_by(world, e); });
+    const bool is_refuted = std::ranges::any_of(
+        world.events(), [&](const sim::Event& e) { return forecast.is_refuted_by(world, e); });
     if (is_refuted)
       wrong += base::text(" at ", world.now_us(), " us refutes the line of ", forecast.said, "\n");
     return is_refuted;
@@ -46,7 +45,7 @@ void Forecasts::hear(const sim::World& world, const StoryLine& line) {
   using sim::Event;
   using sim::World;
   const std::string said = line.what + " " + line.why;
-  const auto says = [&](const char* part) { return said.find(part) != std::string::npos; };
+  const auto says = [&](const char* part) { return said.contains(part); };
   const auto never = [&](std::function<bool(const World&, const Event&)> is_refuted_by) {
     open_.push_back({base::text(line.time_us, " us: ", said), std::move(is_refuted_by)});
   };

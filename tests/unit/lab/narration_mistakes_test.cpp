@@ -25,8 +25,7 @@ TEST_CASE("the whole story is true with each bug switch") {
     Seen seen;
     std::string wrong =
         faults_of(parse_scenario(name, std::string(file.begin(), file.end())).value(), seen);
-    EXPECT(std::any_of(seen.begin(), seen.end(),
-                       [](const auto& one) { return one.first.starts_with("BUG: "); }));
+    EXPECT(std::ranges::any_of(seen, [](const auto& one) { return one.first.starts_with("BUG: "); }));
     const test::Seeds seeds = test::seeds_of("RAFTARIUM_BUG_STORMS", {1, test::last_seed(2)});
     for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
       Scenario random_run =

@@ -44,16 +44,17 @@ TEST_CASE("saved entries that a damaged disk has lost are told, with the acknowl
   REQUIRE(run.world().member(node).running());
   const raft::Index last = run.world().member(node).node().last_index();
   REQUIRE(last < saved);
-  const auto writes = std::count_if(
-      run.world().requests().begin(), run.world().requests().end(),
+  const auto writes = std::ranges::count_if(
+
+      run.world().requests(),
       [&](const sim::Request& r) { return r.state == sim::RequestState::Committed && r.index > last; });
   const std::vector<StoryLine> story = run.story();
   const Lines restart = told(story, "S2 restarts.");
   REQUIRE(restart.size() == 1);
   CAPTURE(restart.front());
-  EXPECT(restart.front().find(base::text(" Its disk had reported the log as synced through index ", saved,
-                                         ". ", writes, " of the lost entries are acknowledged writes.")) !=
-         std::string::npos);
+  EXPECT(
+      restart.front().contains(base::text(" Its disk had reported the log as synced through index ", saved,
+                                          ". ", writes, " of the lost entries are acknowledged writes.")));
   EXPECT(told(story, "had not acknowledged").empty());
 }
 
@@ -65,8 +66,8 @@ TEST_CASE("a torn write names its entries, and the server that had not acknowled
     {"at_ms": 1000, "do": "restart", "node": "S3"}, {"at_ms": 1000, "do": "tear_write", "node": "S3"}])");
   const Lines crashes = told(story, "S3 loses power in the middle of a write.");
   REQUIRE(crashes.size() == 2);
-  EXPECT(crashes[0].find("Only a part of the record with entry 3 has") != std::string::npos);
-  EXPECT(crashes[1].find("Only a part of the record with entries 3 to 4 has") != std::string::npos);
+  EXPECT(crashes[0].contains("Only a part of the record with entry 3 has"));
+  EXPECT(crashes[1].contains("Only a part of the record with entries 3 to 4 has"));
   EXPECT(told(story, "S3 had not acknowledged anything in the torn record.").size() == 1);
 }
 
@@ -97,10 +98,10 @@ TEST_CASE("a stale read is explained by different election timeouts, not by cloc
       told(true_story_of(kUnsafeLease), "Stale read: the client's read x (lease) returns old.");
   REQUIRE(read.size() == 1);
   CAPTURE(read.front());
-  EXPECT(
-      read.front().find("That lease is not safe: it lasts up to 990 ms, and S2 and S3 may vote for another "
-                        "leader after 140 ms.") != std::string::npos);
-  EXPECT(read.front().find("clock") == std::string::npos);
+  EXPECT(read.front().contains(
+      "That lease is not safe: it lasts up to 990 ms, and S2 and S3 may vote for another "
+      "leader after 140 ms."));
+  EXPECT(!read.front().contains("clock"));
 }
 
 TEST_CASE("a scenario that reads by an unsafe lease causes a warning, others do not") {
@@ -172,9 +173,12 @@ TEST_CASE("a snapshot that replaces a member's own entries says which") {
   const Lines restored = told(story, "S5 installs a snapshot through index ");
   REQUIRE(restored.size() == 1);
   CAPTURE(restored.front());
-  EXPECT(restored.front().find(
-             "It discards entries 13 to 24 of its own log, which it did not know to be committed.") !=
-         std::string::npos);
+  EXPECT(
+      restored
+          .front(
+
+              )
+          .contains("It discards entries 13 to 24 of its own log, which it did not know to be committed."));
 }
 
 TEST_CASE(
@@ -189,10 +193,9 @@ TEST_CASE(
   const Lines waits = told(story, " there has been no leader.");
   REQUIRE(waits.size() == 1);
   CAPTURE(waits.front());
-  EXPECT(
-      waits.front().find(
-          "it has only its own vote, and needs 2 of 2. S3 does not know the latest configuration, in which S1, "
-          "S2 and S3 vote. S2 is down.") != std::string::npos);
+  EXPECT(waits.front().contains(
+      "it has only its own vote, and needs 2 of 2. S3 does not know the latest configuration, in which S1, "
+      "S2 and S3 vote. S2 is down."));
 }
 
 }  // namespace

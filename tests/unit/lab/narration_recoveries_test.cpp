@@ -69,9 +69,11 @@ TEST_CASE("split votes are told at once, and not blamed on an isolated server") 
   const Sentences waits = told(story, " there has been no leader");
   REQUIRE(waits.size() == 1);
   CAPTURE(waits.front());
-  EXPECT(waits.front().find(
-             "S2 started an election: it has only its own vote, and needs 2 of 3. S3 rejected") !=
-         std::string::npos);
+  EXPECT(waits
+             .front(
+
+                 )
+             .contains("S2 started an election: it has only its own vote, and needs 2 of 3. S3 rejected"));
 }
 
 TEST_CASE("a leader that is blocked in a sync is named as the reason why a write waits") {

@@ -48,8 +48,7 @@ void expect_story(const Scenario& scenario, const std::vector<std::string>& part
   EXPECT_MESSAGE(wrong.empty(), wrong);
   std::string story;
   play(scenario, [&](const StoryLine& line) { story += line.what + " " + line.why + "\n"; });
-  for (const std::string& part : parts)
-    EXPECT_MESSAGE(story.find(part) != std::string::npos, part, "\n", story);
+  for (const std::string& part : parts) EXPECT_MESSAGE(story.contains(part), part, "\n", story);
 }
 
 TEST_CASE("a pre-vote for an earlier term is not told as a majority") {

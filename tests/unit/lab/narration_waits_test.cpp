@@ -16,11 +16,11 @@ TEST_CASE("a member that returns without its log is reported at once, once, with
   const auto lost =
       told(story, " has lost entries that it had acknowledged: its log ends at entry 1, not at 22.");
   REQUIRE(lost.size() == 1);
-  EXPECT(lost.front().find(" from the configuration and add it again.") != std::string::npos);
+  EXPECT(lost.front().contains(" from the configuration and add it again."));
   EXPECT(told(story, " restarts with an empty disk.").size() == 1);
   // The leader's further failed attempts are not reported.
-  const auto tries = std::count_if(story.begin(), story.end(), [](const StoryLine& l) {
-    return l.time_us > 3'200'000 && l.what.find(" probes for the last index ") != std::string::npos;
+  const auto tries = std::ranges::count_if(story, [](const StoryLine& l) {
+    return l.time_us > 3'200'000 && l.what.contains(" probes for the last index ");
   });
   EXPECT(tries == 0);
 }
@@ -32,7 +32,7 @@ TEST_CASE("if no candidate can win, the votes are counted once") {
   const auto waits = told(story, " there has been no leader.");
   REQUIRE(waits.size() == 1);
   CAPTURE(waits.front());
-  EXPECT(waits.front().find(": it has only its own vote and that of S") != std::string::npos);
+  EXPECT(waits.front().contains(": it has only its own vote and that of S"));
   EXPECT(waits.front().ends_with(", and needs 3 of 5. S1, S2 and S3 are down. 1 request is waiting."));
 }
 
@@ -45,10 +45,9 @@ TEST_CASE("an entry without a majority is explained by the members that have it 
   const auto waits = told(story, " S1 has committed nothing, and it has 2 entries to commit.");
   REQUIRE(waits.size() == 1);
   CAPTURE(waits.front());
-  EXPECT(
-      waits.front().find(
-          "Entry 3 of term 1 is on the disk of S1. S1 has only its own acknowledgement, and needs 2 of 3. "
-          "S2 is down. S3 is paused.") != std::string::npos);
+  EXPECT(waits.front().contains(
+      "Entry 3 of term 1 is on the disk of S1. S1 has only its own acknowledgement, and needs 2 of 3. "
+      "S2 is down. S3 is paused."));
 }
 
 TEST_CASE("a handover, a removal and a commit of an older term are each named correctly") {
@@ -70,7 +69,7 @@ TEST_CASE("a handover, a removal and a commit of an older term are each named co
     "logs": {"S1": [1, 1, 1], "S2": [1], "S3": [1]}}, "actions": [{"at_ms": 20, "do": "timeout", "node": "S1"}])");
   const auto commits = told(older, " of term 1. It is known to be replicated on ");
   REQUIRE_FALSE(commits.empty());
-  EXPECT(commits.front().find("but its term is older than the leader's, 2") != std::string::npos);
+  EXPECT(commits.front().contains("but its term is older than the leader's, 2"));
 }
 
 }  // namespace

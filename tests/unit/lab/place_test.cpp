@@ -126,7 +126,7 @@ TEST_SUITE("place") {
     const std::string told =
         "\"crash S5\" keeps its time, but the run has changed: it used to come right after a message from S1 to S3";
     EXPECT(slower.warnings == std::vector{told});
-    EXPECT(whole_story_of(slower).find(told) != std::string::npos);
+    EXPECT(whole_story_of(slower).contains(told));
     EXPECT(broadcast_in(slower) == " x5 x4 x3");
     EXPECT(replay_with_settings(Timeline(slower), "request_timeout=2s")->warnings.empty());
     EXPECT(broadcast_in(replay_with_settings(Timeline(slower), "latency_min=80ms").value()) ==
@@ -148,7 +148,7 @@ TEST_SUITE("place") {
                                                  .value());
     EXPECT(story.find("Earlier") < story.find("marker"));
     EXPECT(story.find("marker") < story.find("Later"));
-    EXPECT(story.find("Later") != std::string::npos);
+    EXPECT(story.contains("Later"));
   }
 
   TEST_CASE("a recording replays at any frame rate, even while every server is down") {
@@ -179,7 +179,7 @@ TEST_SUITE("place") {
       const auto read = fixed_latency(R"(, "actions": [{"at": "1s", "do": "heal_all", "follows": )" +
                                       std::string(wrong.first) + "}]");
       REQUIRE_FALSE(read.ok());
-      EXPECT_MESSAGE(read.error().message.find(wrong.second) != std::string::npos, read.error().message);
+      EXPECT_MESSAGE(read.error().message.contains(wrong.second), read.error().message);
     }
   }
 }

@@ -109,7 +109,7 @@ class RandomRun {
     if (one_in(3)) add("sync_min_us", below(20'000));
     if (one_in(3)) add("snapshot_entries", 3 + below(20));
     if (one_in(6)) add("step_us", 100 + below(2000));
-    if (harsh_ && out.find("check_quorum") == std::string::npos) {
+    if (harsh_ && !out.contains("check_quorum")) {
       add("lease_reads", "true");
       add("own", InOrder{"{", member(), ": {\"election_ticks\": ", 20 + below(100), "}}"}.text);
     }

@@ -88,8 +88,8 @@ TableRow setting_row(const SettingInfo& info, const std::string& meaning) {
 }
 
 bool is_dialect_option(const std::string& name) {
-  return std::any_of(raft::kDialectOptions.begin(), raft::kDialectOptions.end(),
-                     [&](const raft::DialectRow& option) { return name == option.name; });
+  return std::ranges::any_of(raft::kDialectOptions,
+                             [&](const raft::DialectRow& option) { return name == option.name; });
 }
 
 // The settings of the screen, and then the fields that only the schema describes.
@@ -178,8 +178,7 @@ ReferenceTable events_reference() {
   for (const TriggerWord& event : trigger_words()) {
     std::string fields;
     for (const char* field : event.fields) append_item(fields, as_code(field));
-    const auto same =
-        std::find_if(table.begin(), table.end(), [&](const TableRow& row) { return row[1] == fields; });
+    const auto same = std::ranges::find_if(table, [&](const TableRow& row) { return row[1] == fields; });
     if (same == table.end()) {
       table.push_back({as_code(event.name), fields});
     } else {
@@ -193,12 +192,10 @@ ReferenceTable changeable_rules_reference() {
   ReferenceTable table{TableRow{"rule", "the paper's version", "other values"}};
   for (const ChangeableRule& rule : changeable_rules()) {
     std::string words = base::text(" ", rule.standard, " ");
-    std::replace_if(
-        words.begin(), words.end(), [](char c) { return c == '(' || c == ')' || c == ','; }, ' ');
+    std::ranges::replace_if(words, [](char c) { return c == '(' || c == ')' || c == ','; }, ' ');
     std::string others;
     for (const Variable& variable : rule.variables) {
-      if (words.find(base::text(" ", variable.name, " ")) == std::string::npos)
-        append_item(others, as_code(variable.name));
+      if (!words.contains(base::text(" ", variable.name, " "))) append_item(others, as_code(variable.name));
     }
     table.push_back({as_code(rule.name), base::text(rule.lead_in, " ", as_code(rule.standard)), others});
   }

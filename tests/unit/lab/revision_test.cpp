@@ -100,7 +100,7 @@ TEST_CASE("a script has the actions by hand, and marks tell what became of them"
   t.seek_time(1'000'000);
   const auto marks = t.action_marks();
   EXPECT(marks->at(2).state == ActionMark::State::Failed);
-  EXPECT(marks->at(2).why.find("S3") != std::string::npos);
+  EXPECT(marks->at(2).why.contains("S3"));
   EXPECT(marks->at(3).state == ActionMark::State::Done);
   EXPECT(marks->at(3).node == raft::NodeId(1));
 }

@@ -185,10 +185,9 @@ TEST_CASE("a rolling restart takes one server at a time, the leader last, and la
 
 TEST_CASE("settings that cannot work are refused, also after changes that still wait") {
   sim::World world = elected_world({.members = 3});
-  EXPECT(order(world, R"({"do": "configure"})").find("needs a setting") != std::string::npos);
-  EXPECT(
-      order(world, R"({"do": "configure", "heartbeat": "1s"})").find("shorter than the election timeout") !=
-      std::string::npos);
+  EXPECT(order(world, R"({"do": "configure"})").contains("needs a setting"));
+  EXPECT(order(world, R"({"do": "configure", "heartbeat": "1s"})")
+             .contains("shorter than the election timeout"));
   REQUIRE(order(world, R"({"do": "configure", "check_quorum": false})").empty());
   EXPECT(order(world, R"({"do": "configure", "node": "S2", "lease_reads": true})")
              .starts_with("configure: S2: lease_reads"));
@@ -202,7 +201,7 @@ TEST_CASE("a scenario may name the servers that it adds, and is written as it wa
   EXPECT(scenario->cluster.members == 3U);
   EXPECT(play(*scenario, {}).ok);
   const std::string written = to_json(*scenario, false);
-  EXPECT(written.find(R"("election_timeout":["200ms","300ms"])") != std::string::npos);
+  EXPECT(written.contains(R"("election_timeout":["200ms","300ms"])"));
   EXPECT(parse_scenario("r.json", written).value().actions.at(0).command == scenario->actions[0].command);
   const std::vector<SettingChange> smaller{{"members", "2"}};
   EXPECT(with_settings(*scenario, smaller).value().actions.at(0).skip == "this cluster has no S4");

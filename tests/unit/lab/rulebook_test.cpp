@@ -140,7 +140,7 @@ TEST_CASE("rules: each decision of the core has a rule, whose outcome follows fr
         const auto explains = [&](const TimedDecision& each) {
           return each.decision.node == event.raft.node && wanted.contains(each.decision.rule);
         };
-        if (!wanted.empty() && std::none_of(log.decisions.begin(), log.decisions.end(), explains))
+        if (!wanted.empty() && std::ranges::none_of(log.decisions, explains))
           faults.insert(std::string("no rule for ") + describe(event.raft.kind));
       }
     }

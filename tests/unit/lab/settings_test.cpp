@@ -97,7 +97,7 @@ TEST_CASE("an invalid setting is refused with its name and what was expected") {
            {"preset=etdc", "expected one of"}}) {
     const auto cluster = cluster_with(row.first);
     REQUIRE_MESSAGE(!cluster.ok(), row.first);
-    EXPECT_MESSAGE(cluster.error().message.find(row.second) != std::string::npos, cluster.error().message);
+    EXPECT_MESSAGE(cluster.error().message.contains(row.second), cluster.error().message);
   }
 }
 
@@ -147,7 +147,7 @@ TEST_CASE("an action on a missing server is skipped, and comes back with its ser
                                                              {"at": "1s", "do": "crash", "node": "S1"})");
   const Scenario three = saved_and_read(changed_by(five, "members=3"));
   REQUIRE(three.actions.size() == 2);
-  EXPECT(three.actions[0].skip.find("S5") != std::string::npos);
+  EXPECT(three.actions[0].skip.contains("S5"));
   EXPECT(three.actions[1].skip.empty());
   EXPECT(to_json(changed_by(three, "members=5"), false) == to_json(five, false));
 }

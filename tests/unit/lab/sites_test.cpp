@@ -108,7 +108,7 @@ TEST_CASE("a file's mistakes about sites and tails name the field") {
     const auto read = parse_scenario(
         "s.json", R"({"raftarium": 8, "title": "T", "duration": "1s", "cluster": {)" + row.first + "}}");
     REQUIRE_MESSAGE(!read.ok(), row.first);
-    EXPECT_MESSAGE(read.error().message.find(row.second) != std::string::npos, read.error().message);
+    EXPECT_MESSAGE(read.error().message.contains(row.second), read.error().message);
   }
 }
 

@@ -41,7 +41,7 @@ inline std::vector<std::string> told(const std::vector<StoryLine>& story, const 
   std::vector<std::string> found;
   for (const StoryLine& line : story) {
     const std::string text = line.what + " " + line.why;
-    if (text.find(part) != std::string::npos) found.push_back(text);
+    if (text.contains(part)) found.push_back(text);
   }
   return found;
 }

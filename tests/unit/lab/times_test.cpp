@@ -58,9 +58,8 @@ TEST_CASE("times with units mean the same as numbers, and the version decides wh
     const bool is_new = version >= 7;
     for (const char* part : {R"("duration":"2s")", R"("latency_min":"1.5ms")", R"("at":"600.001ms")",
                              R"("delay":"20ms")", R"("after":"50ms")", R"("by":"1.9s")"})
-      EXPECT_MESSAGE((text.find(part) != std::string::npos) == is_new, part);
-    for (const char* suffix : {"_us\"", "_ms\""})
-      EXPECT((text.find(suffix) == std::string::npos) == is_new);
+      EXPECT_MESSAGE((text.contains(part)) == is_new, part);
+    for (const char* suffix : {"_us\"", "_ms\""}) EXPECT((!text.contains(suffix)) == is_new);
   }
 }
 
@@ -97,9 +96,8 @@ TEST_CASE("a recorded action has both its step and the time of a process's step"
   const Scenario again = parse_scenario("s.json", to_json(scenario, false)).value();
   EXPECT(again.actions.at(0).step == 7U);
   EXPECT(again.actions.at(0).command.process.step_us == 9);
-  EXPECT(
-      complaint(R"("actions": [{"at": "1s", "do": "set_process", "step": "9us"}])").find("\"step_time\"") !=
-      std::string::npos);
+  EXPECT(complaint(R"("actions": [{"at": "1s", "do": "set_process", "step": "9us"}])")
+             .contains("\"step_time\""));
 }
 
 TEST_CASE("mistakes in times are explained") {
@@ -132,7 +130,7 @@ TEST_CASE("predicates compare the time with times") {
   EXPECT(played.ok);
   EXPECT_FALSE(play(parsed(R"("expect": [{"never": "time > 1s", "by": "1.000001s"}])"), {}).ok);
   for (const char* wrong : {"time > 1500", "time_ms > 1.5s", "leaders == 1s"})
-    EXPECT(Predicate::parse(wrong).error().message.find("as in time >= 1.5s") != std::string::npos);
+    EXPECT(Predicate::parse(wrong).error().message.contains("as in time >= 1.5s"));
   EXPECT(Predicate::parse("time > 2sec").error().message ==
          R"(column 8: expected one of the units us, ms, s, m and h, got "2sec")");
   EXPECT_FALSE(Predicate::parse("request(1s) == committed").ok());
@@ -199,9 +197,8 @@ TEST_CASE("timers are never rounded") {
       "cluster.election_timeout: expected a heartbeat that is shorter than the election timeout, got 50ms and 30ms");
   EXPECT(about(R"("election_timeout": ["2s", "1s"])") ==
          "cluster.election_timeout: expected the shorter time first, got 2s and 1s");
-  EXPECT(about(R"("election_timeout": ["1s"])").find("expected two times") != std::string::npos);
-  EXPECT(about(R"("election_timeout": [150, "1s"])").find("election_timeout[0]: expected a time with") !=
-         std::string::npos);
+  EXPECT(about(R"("election_timeout": ["1s"])").contains("expected two times"));
+  EXPECT(about(R"("election_timeout": [150, "1s"])").contains("election_timeout[0]: expected a time with"));
   EXPECT(about(R"("election_timeout": "1s", "election_ticks": 100)") ==
          R"(cluster: expected one of "election_timeout" and "election_ticks", got both)");
 }

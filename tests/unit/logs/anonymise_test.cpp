@@ -60,10 +60,10 @@ TEST_CASE("anonymised reports contain no names of members, hosts, paths or keys"
   logs::Collection found = logs::read_lines(secretive_lines(), "/home/me/bank/aa11.log");
   const std::string before = all_of(logs::Account(found));
   const std::string after = all_of(anonymised(found));
-  for (const char* secret : kSecrets) EXPECT_MESSAGE(after.find(secret) == std::string::npos, secret);
-  EXPECT(before.find("bank-db-7 leads in term 5.") != std::string::npos);
-  EXPECT(after.find("n1 leads in term 5.") != std::string::npos);
-  EXPECT(after.find("lookup host1 on host2:53: read udp host3:5") != std::string::npos);
+  for (const char* secret : kSecrets) EXPECT_MESSAGE(!after.contains(secret), secret);
+  EXPECT(before.contains("bank-db-7 leads in term 5."));
+  EXPECT(after.contains("n1 leads in term 5."));
+  EXPECT(after.contains("lookup host1 on host2:53: read udp host3:5"));
 }
 
 TEST_CASE("members on the same machine are distinguished by their ports") {
@@ -72,8 +72,8 @@ TEST_CASE("members on the same machine are distinguished by their ports") {
        "2026-03-01T10:00:01.5Z [ERROR] raft: failed to heartbeat to: peer=127.0.0.1:8301 error=\"dial tcp "
        "127.0.0.1:8301: connect: connection refused\""});
   found = anonymised(found).history.collection();
-  EXPECT(found.text(found.events.back()).find("n2") != std::string::npos);
-  EXPECT(found.text(found.events.back()).find("127") == std::string::npos);
+  EXPECT(found.text(found.events.back()).contains("n2"));
+  EXPECT(!found.text(found.events.back()).contains("127"));
 }
 
 TEST_CASE("words that look like no address are replaced too, also in details, signs and groups") {
@@ -84,8 +84,8 @@ TEST_CASE("words that look like no address are replaced too, also in details, si
                                        R"("text":"mallory at fd00:1234::7 is valid for ledger")"),
                         logs::at(2, "a", R"("event":"follower","term":2,"group":"invoices")")})));
   for (const char* secret : {"payroll", "invoices", "goldbox", "acme", "mallory", "fd00", "1234", "ledger"})
-    EXPECT_MESSAGE(after.find(secret) == std::string::npos, secret);
-  EXPECT(after.find(" is valid for ") != std::string::npos);
+    EXPECT_MESSAGE(!after.contains(secret), secret);
+  EXPECT(after.contains(" is valid for "));
 }
 
 TEST_CASE("an address that every machine has stays, because it explains an outage") {

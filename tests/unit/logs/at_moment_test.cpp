@@ -145,8 +145,8 @@ TEST_CASE("each time with a change is listed once") {
   const auto& turns = moments.turns();
   REQUIRE(!turns.empty());
   for (std::size_t i = 1; i < turns.size(); ++i) EXPECT(turns[i - 1].time_us < turns[i].time_us);
-  const auto elected = std::find_if(turns.begin(), turns.end(),
-                                    [](const auto& turn) { return turn.time_us == after(1.02); });
+  const auto elected =
+      std::ranges::find_if(turns, [](const auto& turn) { return turn.time_us == after(1.02); });
   REQUIRE(elected != turns.end());
   EXPECT(elected->says->kind == logs::Kind::Leader);
 }

@@ -67,7 +67,7 @@ logs::Finding first_finding(const std::vector<std::string>& sample) {
 void expect_whole_sentences(const std::string& text) {
   CAPTURE(text);
   for (const char* gap : {"  ", " .", " ,", " :", "( ", " )", "()", "{", "}", "|"})
-    EXPECT(text.find(gap) == std::string::npos);
+    EXPECT(!text.contains(gap));
   EXPECT((text.empty() || text.back() == '.' || text.back() == '?'));
 }
 
@@ -144,7 +144,7 @@ TEST_CASE("every cause is the first answer to its sample, in whole sentences") {
     const logs::Finding& finding = account.diagnosis.findings.front();
     EXPECT(finding.name == cause.name);
     EXPECT(finding.what == account.diagnosis.summary);
-    EXPECT(finding.what.find(". ") == std::string::npos);
+    EXPECT(!finding.what.contains(". "));
     EXPECT(!finding.remedy.empty());
     for (const std::string& text : {finding.what, finding.why, finding.remedy, finding.harm})
       expect_whole_sentences(text);
@@ -161,7 +161,7 @@ TEST_CASE("every sign that a cause asks for is given by a message") {
            at = condition.find('#', at + 1)) {
         const std::string sign = condition.substr(at + 1, condition.find_first_of(", ", at) - at - 1);
         CAPTURE(sign);
-        EXPECT(tables.find(base::text(R"("sign":")", sign, '"')) != std::string::npos);
+        EXPECT(tables.contains(base::text(R"("sign":")", sign, '"')));
       }
     }
   }
@@ -172,8 +172,7 @@ TEST_CASE("every remedy is chosen for its product and versions, and fits the sam
   for (const logs::Cause& cause : known.causes) {
     std::optional<logs::Account> account;
     for (const logs::Remedy& remedy : known.remedies) {
-      if (std::find(remedy.causes.begin(), remedy.causes.end(), cause.name) == remedy.causes.end())
-        continue;
+      if (!std::ranges::contains(remedy.causes, cause.name)) continue;
       CAPTURE(cause.name);
       CAPTURE(remedy.product);
       const char* version = remedy.versions.empty() ? "" : remedy.versions[0] == '<' ? "0.1" : "v99.0.1";
@@ -197,10 +196,10 @@ TEST_CASE("a product gets the remedy of its library, but not that of a product t
         logs::first_of(known.causes, [&](const logs::Cause& one) { return one.name == name; });
     return known.remedy_for(*cause, logs::product_named(product), version).text;
   };
-  EXPECT(remedy("link_deposed_leader", "vault", "").find("hashicorp/raft") != std::string::npos);
-  EXPECT(remedy("quota_exceeded", "pd", "").find("etcdctl") == std::string::npos);
-  EXPECT(remedy("returner", "etcd", "").find("exists from etcd 3.4") != std::string::npos);
-  EXPECT(remedy("returner", "etcd", "3.10.0").find("exists from") == std::string::npos);
+  EXPECT(remedy("link_deposed_leader", "vault", "").contains("hashicorp/raft"));
+  EXPECT(!remedy("quota_exceeded", "pd", "").contains("etcdctl"));
+  EXPECT(remedy("returner", "etcd", "").contains("exists from etcd 3.4"));
+  EXPECT(!remedy("returner", "etcd", "3.10.0").contains("exists from"));
 }
 
 TEST_CASE("no remedy has steps of its own that change or remove data") {
@@ -427,7 +426,7 @@ TEST_CASE(
     for (const Setting& setting : settings) {
       std::vector<std::string> sample = setting.before;
       sample.push_back(line_in(setting));
-      sample.insert(sample.end(), setting.after.begin(), setting.after.end());
+      sample.append_range(setting.after);
       const logs::Account account = account_of_sample(sample);
       const logs::Diagnosis& diagnosis = account.diagnosis;
       const std::string sign(alone.history.collection().sign(own));
@@ -504,7 +503,7 @@ TEST_CASE("a removed member is neither counted as down nor to be started") {
         "elected",           "10 b stopping",       "10 c " + end_of_c,
         "20 a stopping",     "40 a started term=2", "40.1 a configuration voters=a",
         "41 a leader term=3"};
-    sample.insert(sample.end(), more.begin(), more.end());
+    sample.append_range(more);
     std::string told;
     for (const logs::Finding& finding : account_of_sample(sample).diagnosis.findings)
       told += finding.what + ' ' + finding.remedy + ' ';
@@ -568,7 +567,7 @@ TEST_CASE("other logs are asked for only if they are missing") {
   const std::vector<std::string> fall = {"20 b timed_out", "20.1 a higher_term peer=b term=1 other_term=2",
                                          "20.2 b leader term=2"};
   std::vector<std::string> whole = {"elected", fall[0], fall[1], fall[2], "30 c follows peer=b term=2"};
-  EXPECT(first_finding(whole).remedy.find("Add the log") == std::string::npos);
+  EXPECT(!first_finding(whole).remedy.contains("Add the log"));
   EXPECT(first_finding({"1 a leader term=1", "1.1 a peer_up peer=c", fall[0], fall[1], fall[2]}).remedy ==
          "Add the log of c from that time.");
 }
@@ -583,8 +582,8 @@ TEST_CASE("times are given in the zone of the logs") {
 TEST_CASE("a mistake in a cause or a remedy is reported with its place") {
   const auto says = [](const std::string& text, const std::string& words) {
     CAPTURE(mistake_in(text));
-    EXPECT(mistake_in(text).find("t.json:1:") != std::string::npos);
-    EXPECT(mistake_in(text).find(words) != std::string::npos);
+    EXPECT(mistake_in(text).contains("t.json:1:"));
+    EXPECT(mistake_in(text).contains(words));
   };
   EXPECT(mistake_in(with_cause("") + '}').empty());
   says(with_cause(R"(, "shown_by": ["strangr"])") + '}',

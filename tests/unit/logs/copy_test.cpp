@@ -17,7 +17,7 @@ logs::Account restarted_with(const logs::EtcdLog& rest) {
                        {60.1, "Starting temporary etcd to reconcile with datastore"},
                        {60.2, "starting an etcd server"},
                        {61, "aa11 became leader at term 3"}};
-  log.insert(log.end(), rest.begin(), rest.end());
+  log.append_range(rest);
   return logs::account_of_logs({log});
 }
 
@@ -52,6 +52,5 @@ TEST_CASE(
 TEST_CASE("a failure of the run on a copy counts") {
   const logs::Account account = restarted_with(
       {{62, "discovery failed", R"(,"error":"open /db/etcd-tmp/wal: no space left on device")"}});
-  EXPECT_MESSAGE(account.diagnosis.summary.find("no space") != std::string::npos,
-                 account.diagnosis.summary);
+  EXPECT_MESSAGE(account.diagnosis.summary.contains("no space"), account.diagnosis.summary);
 }

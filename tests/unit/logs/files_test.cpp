@@ -38,7 +38,7 @@ TEST_CASE("growing files are read from the last position, rotated and new ones f
     }
     return joined(news.tell(logs::Account(reader.collection())));
   };
-  EXPECT(told().find("a starts an election.") != std::string::npos);
+  EXPECT(told().contains("a starts an election."));
   EXPECT(!growing.read_more());
   // A line arrives in two parts, with a line of another member in between.
   const std::string line = at(2, "a", R"("event":"leader","term":1)");
@@ -46,11 +46,11 @@ TEST_CASE("growing files are read from the last position, rotated and new ones f
   growing.read_more();
   files.append("a.log", line.substr(50) + '\n');
   files.append("b.log", at(2.1, "b", R"("event":"follows","term":1,"leader":"a")") + '\n');
-  EXPECT(told().find("10:00:02.000  a leads in term 1.") != std::string::npos);
+  EXPECT(told().contains("10:00:02.000  a leads in term 1."));
   EXPECT(told().empty());
   fs::rename(files.at("a.log"), files.at("a.log.1"));
   files.append("a.log", at(9, "b", R"("event":"leader","term":2)") + '\n');
-  EXPECT(told().find("b leads in term 2.") != std::string::npos);
+  EXPECT(told().contains("b leads in term 2."));
   EXPECT(growing.take_complaints().empty());
 }
 
@@ -75,17 +75,17 @@ TEST_CASE("news wait for the end of an election, and take back what later lines 
   std::vector<std::string> lines = logs::first_election("a");
   logs::News news;
   const auto told = [&](const std::vector<std::string>& more, bool is_final) {
-    lines.insert(lines.end(), more.begin(), more.end());
+    lines.append_range(more);
     return joined(news.tell(logs::account_of(lines), is_final));
   };
   told({}, false);
   EXPECT(told({at(20, "b", R"("event":"candidate","term":2)")}, false) ==
          "  10:00:20.000  b starts an election.\n");
   const std::string early = told({}, true);
-  EXPECT(early.find("not win") != std::string::npos);
+  EXPECT(early.contains("not win"));
   const std::string later = told({at(20.5, "b", R"("event":"leader","term":2)")}, false);
-  EXPECT(later.find("retracted: b st") != std::string::npos);
-  EXPECT(later.find("b leads in term 2") != std::string::npos);
+  EXPECT(later.contains("retracted: b st"));
+  EXPECT(later.contains("b leads in term 2"));
   EXPECT(told({}, true).empty());
 }
 

@@ -61,12 +61,12 @@ TEST_CASE("each store has a view, and the group with the worst trouble is report
   EXPECT(account.diagnosis.trouble);
   // Without the log of its old leader, the region has a finding, which names it.
   const logs::Account alone(logs::read_texts({two_stores()[1]}));
-  EXPECT(alone.diagnosis.summary.find("region 30") != std::string::npos);
+  EXPECT(alone.diagnosis.summary.contains("region 30"));
   std::ostringstream out;
   write_groups(history, out);
-  EXPECT(out.str().find("| 10:00:21.000 | the end ") != std::string::npos);
-  EXPECT(groups_as_json(history).find(R"("name":"b","groups":3,"elections_won":1,"elections_failed":2)") !=
-         std::string::npos);
+  EXPECT(out.str().contains("| 10:00:21.000 | the end "));
+  EXPECT(
+      groups_as_json(history).contains(R"("name":"b","groups":3,"elections_won":1,"elections_failed":2)"));
 }
 
 TEST_CASE("Consul and Nomad are two clusters, even in the journal of one host") {
@@ -94,6 +94,6 @@ TEST_CASE("the failure of a store belongs to its member in every group") {
     const auto is_full = [&](const logs::Event& event) {
       return event.reason == logs::Reason::NoSpace && event.self == 0;
     };
-    EXPECT(std::count_if(history.events().begin(), history.events().end(), is_full) == 1);
+    EXPECT(std::ranges::count_if(history.events(), is_full) == 1);
   }
 }

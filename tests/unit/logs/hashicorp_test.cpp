@@ -49,7 +49,7 @@ VaultLog beginning(double s, const std::string& id) {
       says(s + 1.1, "initial configuration: index=1 " + kVaultServers)};
 }
 
-void append(VaultLog& log, const VaultLog& more) { log.insert(log.end(), more.begin(), more.end()); }
+void append(VaultLog& log, const VaultLog& more) { log.append_range(more); }
 
 // a leads from 10 s on.
 std::vector<VaultLog> vaults() {
@@ -205,8 +205,7 @@ TEST_CASE("a restarted Vault stays out of the cluster until it is unsealed") {
   EXPECT(!account.chronicle.outages[0].came_back);
   REQUIRE(account.diagnosis.findings.size() == 1);
   CAPTURE(account.diagnosis.findings[0].why);
-  EXPECT(account.diagnosis.findings[0].why.find("started again at 10:01:02 and is sealed") !=
-         std::string::npos);
+  EXPECT(account.diagnosis.findings[0].why.contains("started again at 10:01:02 and is sealed"));
 }
 
 TEST_CASE("vault operator step-down is a handover to the next leader") {

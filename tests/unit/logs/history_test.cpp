@@ -71,8 +71,8 @@ TEST_CASE("clocks and time zones are corrected by the order of Raft messages") {
     REQUIRE(history.members().size() == 3);
     const logs::TimeUs apart_us = member(history, "b2").offset_us - member(history, "a1").offset_us;
     EXPECT(std::abs(apart_us + ahead_s * 1'000'000LL) < 5'000);
-    EXPECT(std::is_sorted(history.events().begin(), history.events().end(),
-                          [](const auto& a, const auto& b) { return a.time_us < b.time_us; }));
+    EXPECT(std::ranges::is_sorted(history.events(),
+                                  [](const auto& a, const auto& b) { return a.time_us < b.time_us; }));
     EXPECT(history.end_us() - history.begin_us() < 1'100'000);
   }
 }
@@ -212,9 +212,8 @@ TEST_CASE("candidates against a running leader are distinguished from those afte
   lines.push_back(logs::at(22, "a", R"("event":"candidate","term":5)"));
   lines.push_back(logs::at(22.1, "a", R"("event":"leader","term":5)"));
   const std::string story = story_of(lines);
-  EXPECT(story.find("10:00:10.000 c starts an election and does not win, twice in all.") !=
-         std::string::npos);
-  EXPECT(story.find("10:00:21.000 b starts an election and does not win.") != std::string::npos);
+  EXPECT(story.contains("10:00:10.000 c starts an election and does not win, twice in all."));
+  EXPECT(story.contains("10:00:21.000 b starts an election and does not win."));
 }
 
 TEST_CASE("losing candidates of a term are counted too") {
@@ -224,8 +223,7 @@ TEST_CASE("losing candidates of a term are counted too") {
   lines.push_back(logs::at(20, "b", R"("event":"candidate","term":2)"));
   lines.push_back(logs::at(20.1, "b", R"("event":"leader","term":2)"));
   const std::string story = story_of(lines);
-  EXPECT(story.find("10:00:12.000 c starts an election and does not win, 3 times in all.") !=
-         std::string::npos);
+  EXPECT(story.contains("10:00:12.000 c starts an election and does not win, 3 times in all."));
 }
 
 TEST_CASE("times in whole seconds are marked as approximate") {

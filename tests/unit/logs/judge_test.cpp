@@ -41,7 +41,7 @@ Collection read_files(const std::vector<Lines>& files) {
 }
 
 Lines operator+(Lines a, const Lines& b) {
-  a.insert(a.end(), b.begin(), b.end());
+  a.append_range(b);
   return a;
 }
 
@@ -233,7 +233,7 @@ TEST_CASE("violations stay the same in anonymised logs and in exported events") 
   EXPECT(told(history) == "state machine safety 1 2");
   Lines again;
   for (const logs::Event& event : history.events()) again.push_back(to_ndjson(history, event));
-  EXPECT(again[0].find("password") == std::string::npos);
+  EXPECT(!again[0].contains("password"));
   EXPECT(judged(again) == "state machine safety 1 2");
 }
 
@@ -257,7 +257,7 @@ TEST_CASE("the laboratory's deliberate bugs are found in its exported events") {
           {"at_ms": 920, "do": "timeout", "node": "S3"}, {"at_ms": 1200, "do": "timeout", "node": "S3"})"}};
   for (const Case& c : cases) {
     CAPTURE(c.bug);
-    EXPECT(judged(events_of(c.bug, c.cluster, c.actions)).find(c.rule) != std::string::npos);
+    EXPECT(judged(events_of(c.bug, c.cluster, c.actions)).contains(c.rule));
     EXPECT(judged(events_of("", c.cluster, c.actions)).empty());
   }
 }

@@ -84,8 +84,7 @@ TEST_CASE("a clock that is corrected once looks like no restart") {
   // The log itself is in order, but votes would arrive before they were sent.
   const Account behind = account_of_logs({log_of_aa11(), clock_moved(log_of_bb22(), 3, 9, 600)});
   EXPECT(terms_led(behind) == "aa11 2 bb22 3 ");
-  EXPECT(clock_findings(behind).find(" jumped by about 10 min while its log went on.") !=
-         std::string::npos);
+  EXPECT(clock_findings(behind).contains(" jumped by about 10 min while its log went on."));
 }
 
 namespace {
@@ -234,7 +233,7 @@ TEST_CASE("a fast clock looks like neither a jump nor a paused process") {
         elections_by_turns(60, [seconds_for_one](double s) { return s / seconds_for_one; });
     EXPECT(account.chronicle.leader_terms.size() == 60);
     EXPECT(account.chronicle.outages.empty());
-    EXPECT(clock_findings(account).find("jumped") == std::string::npos);
+    EXPECT(!clock_findings(account).contains("jumped"));
   }
 }
 

@@ -74,8 +74,8 @@ TEST_CASE("alternative parts of a mail are read once, and HTML only if the log i
   const auto texts = [&](const std::string& plain) {
     const std::string text =
         unpacked(kHead + of_parts("alternative", {"\r\n" + plain, page, attached})).text;
-    EXPECT(text.find("[f/n1.log]1:one .") != std::string::npos);
-    return std::count(text.begin(), text.end(), '|');
+    EXPECT(text.contains("[f/n1.log]1:one ."));
+    return std::ranges::count(text, '|');
   };
   EXPECT(texts(log) == 1);
   EXPECT(texts("See the page.") == 1);

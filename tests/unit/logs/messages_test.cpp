@@ -68,8 +68,7 @@ TEST_CASE("each row of messages and errors matches its sample, which yields what
         logs::Reading reading;
         logs::understand_line(row["sample"].get_ref<const std::string&>(), std::nullopt, record, reading);
         const json::Words matched(reading.rows.begin(), reading.rows.end());
-        const bool is_own =
-            std::count(matched.begin(), matched.end(), std::string(file.name) + ": " + path) > 0;
+        const bool is_own = std::ranges::contains(matched, std::string(file.name) + ": " + path);
         const std::string instead = matched.empty() ? "no row" : json::list(matched);
         EXPECT_MESSAGE(is_own,
                        text->error(path + ".sample", "expected this row to match \"" +
@@ -88,7 +87,7 @@ TEST_CASE("each row of messages and errors matches its sample, which yields what
 TEST_CASE("a fatal line ends its process, but the lines of its stack do not end it again") {
   const std::string prefix = "F260301 10:00:00.250113 245 kv/kvserver/store.go:912 ⋮ [T1,Vsystem,n1] 1021 ";
   EXPECT(line_yields(prefix + " something new went wrong") == "cockroachdb: failed reason=panic store=1");
-  EXPECT(line_yields(prefix + "!goroutine 245 [running]:").find("failed") == std::string::npos);
+  EXPECT(!line_yields(prefix + "!goroutine 245 [running]:").contains("failed"));
 }
 
 TEST_CASE("a mistake in a row is reported with its place and what was expected") {
@@ -110,7 +109,7 @@ TEST_CASE("a mistake in a row is reported with its place and what was expected")
       {R"("event": "leader")", R"(the field "words" is missing)"}};
   for (const auto& one : wrong) {
     const std::string message = mistakes_in_row(one.first);
-    EXPECT_MESSAGE(message.find(one.second) != std::string::npos, message);
+    EXPECT_MESSAGE(message.contains(one.second), message);
     EXPECT_MESSAGE(message.substr(0, 11) == "new.json:2:", message);
   }
 }
@@ -123,14 +122,11 @@ TEST_CASE("a mistake in a product is reported") {
     return tables ? "" : tables.error().message;
   };
   EXPECT(mistakes(R"({"name": "b", "title": "B", "library": "a"})").empty());
-  EXPECT(mistakes(R"({"name": "a", "title": "B"})").find("another file describes this product") !=
-         std::string::npos);
-  EXPECT(
-      mistakes(R"({"name": "b", "title": "B", "library": "c"})").find("product.library: expected one of") !=
-      std::string::npos);
-  EXPECT(mistakes(R"({"name": "b", "title": "B", "loggers": ["x"]})").find("no other product has") !=
-         std::string::npos);
-  EXPECT(mistakes("5").find("expected an object, got 5") != std::string::npos);
+  EXPECT(mistakes(R"({"name": "a", "title": "B"})").contains("another file describes this product"));
+  EXPECT(mistakes(R"({"name": "b", "title": "B", "library": "c"})")
+             .contains("product.library: expected one of"));
+  EXPECT(mistakes(R"({"name": "b", "title": "B", "loggers": ["x"]})").contains("no other product has"));
+  EXPECT(mistakes("5").contains("expected an object, got 5"));
 }
 
 TEST_CASE("the notation of patterns") {
@@ -201,12 +197,12 @@ TEST_CASE("a message tells the same if a collector or a person took parts of its
   const std::string message =
       R"(failed to make requestVote RPC: target="{Voter n2 192.0.2.2:8300}" error="i/o timeout")";
   const std::string line = "2026-03-01T10:00:00.250Z [ERROR] raft: " + message;
-  EXPECT(line_yields(line).find("peer_down reason=timeout") != std::string::npos);
+  EXPECT(line_yields(line).contains("peer_down reason=timeout"));
   for (const std::string& other :
        {message, "vault_1  | " + message, "2026-03-01T10:00:00.251Z [agent-x] " + line})
     EXPECT_MESSAGE(line_yields(other) == line_yields(line), other, ": ", line_yields(other));
   const std::string tikv = R"([raft.rs:1177] ["starting a new election"] [term=121] [raft_id=7])";
-  EXPECT(line_yields(tikv).find("timed_out") != std::string::npos);
+  EXPECT(line_yields(tikv).contains("timed_out"));
   EXPECT(line_yields(tikv) == line_yields("[2026/03/01 10:00:00.009 +00:00] [INFO] " + tikv));
 }
 

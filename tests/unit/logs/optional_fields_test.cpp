@@ -33,7 +33,7 @@ TEST_CASE("no event of trouble is dropped because it has only its name") {
         "overloaded", "clock_apart", "no_quorum", "no_leader", "cannot_stand", "removed_self", "sign"}) {
     CAPTURE(event);
     const logs::Account account = healthy_cluster_with("a", R"("event":")" + event + '"');
-    EXPECT(account.diagnosis.summary.find("no trouble") == std::string::npos);
+    EXPECT(!account.diagnosis.summary.contains("no trouble"));
   }
 }
 

@@ -73,15 +73,15 @@ class Cluster {
   // Reads all lines as one file, in order of time.
   Account account_of_one_file() const {
     std::vector<std::string> all;
-    for (const auto& [member, lines] : logs_) all.insert(all.end(), lines.begin(), lines.end());
+    for (const auto& [member, lines] : logs_) all.append_range(lines);
     return Account(logs::read_lines(by_time(std::move(all)), "all.log"));
   }
 
  private:
   static std::vector<std::string> by_time(std::vector<std::string> lines) {
     const auto time_of = [](const std::string& line) { return line.substr(0, line.find("Z\"")); };
-    std::stable_sort(lines.begin(), lines.end(),
-                     [&](const std::string& a, const std::string& b) { return time_of(a) < time_of(b); });
+    std::ranges::stable_sort(
+        lines, [&](const std::string& a, const std::string& b) { return time_of(a) < time_of(b); });
     return lines;
   }
 
@@ -179,7 +179,7 @@ TEST_CASE("a member that several others gave up was unreachable for seconds, eve
     const Account account = cluster.finds(90, "c3", "b2").without("a1").account();
     REQUIRE(account.diagnosis.findings.size() >= 1);
     if (stood_still) {
-      EXPECT(outages(account).find("a1") == std::string::npos);
+      EXPECT(!outages(account).contains("a1"));
     } else {
       EXPECT(outages(account) == "a1 unknown 20 25");
       EXPECT(account.diagnosis.findings[0].cause == "leader_cut_off");
@@ -217,8 +217,8 @@ TEST_CASE("one follower's log shows which returning member deposed two leaders i
   REQUIRE(account.diagnosis.findings.size() == 1);
   const logs::Finding& finding = account.diagnosis.findings[0];
   EXPECT(finding.cause == "returner");
-  EXPECT(finding.what.find("deposed the healthy leader a1") != std::string::npos);
-  EXPECT(finding.why.find("2 leaders were deposed by it, the last at 10:00:20.") != std::string::npos);
+  EXPECT(finding.what.contains("deposed the healthy leader a1"));
+  EXPECT(finding.why.contains("2 leaders were deposed by it, the last at 10:00:20."));
 }
 
 TEST_CASE("a member that reports a higher term has not necessarily returned") {
@@ -228,8 +228,8 @@ TEST_CASE("a member that reports a higher term has not necessarily returned") {
       .says(21, "b2", "raft.node: b2 elected leader a1 at term 10");
   const Account account = cluster.finds(90, "b2", "c3").without("a1").without("c3").account();
   REQUIRE(account.diagnosis.findings.size() == 1);
-  EXPECT(account.diagnosis.findings[0].what.find(
-             ": a1 had a higher term and deposed the healthy leader b2") != std::string::npos);
+  EXPECT(account.diagnosis.findings[0].what.contains(
+      ": a1 had a higher term and deposed the healthy leader b2"));
 }
 
 TEST_CASE("a candidate before an election did not stand against its winner") {
@@ -242,7 +242,7 @@ TEST_CASE("a candidate before an election did not stand against its winner") {
   cluster.says(24, "b2", "raft.node: b2 lost leader a1 at term 12");
   cluster.says(24.1, "b2", "raft.node: b2 elected leader c3 at term 12").finds(90, "b2", "c3");
   const std::string found = findings(cluster.without("a1").without("c3").account());
-  EXPECT(found.find("Leadership moved from a1 to c3, and these logs do not say why.") != std::string::npos);
+  EXPECT(found.contains("Leadership moved from a1 to c3, and these logs do not say why."));
 }
 
 TEST_CASE("a short loss of a connection is named if an election has no other reason") {
@@ -255,7 +255,7 @@ TEST_CASE("a short loss of a connection is named if an election has no other rea
   const Account account = cluster.account();
   EXPECT(outages(account) == "");
   REQUIRE(account.diagnosis.findings.size() == 1);
-  EXPECT(account.diagnosis.findings[0].why.find("b2 lost its connection with a1") != std::string::npos);
+  EXPECT(account.diagnosis.findings[0].why.contains("b2 lost its connection with a1"));
 }
 
 TEST_CASE("a refused connection means that the process is down, even if logs are incomplete") {
@@ -344,7 +344,7 @@ TEST_CASE("a log that begins after the shutdown request does not show whether th
   REQUIRE(account.diagnosis.findings.size() == 1);
   const logs::Finding& finding = account.diagnosis.findings[0];
   EXPECT(finding.what == "No writes from 10:00:45.0 to 10:00:46.0 (1 s): the leader c3 went down.");
-  EXPECT(finding.why.find("begins too late to show a shutdown") != std::string::npos);
+  EXPECT(finding.why.contains("begins too late to show a shutdown"));
 }
 
 TEST_CASE("in a file of several members, only lines that surely belong to one are attributed") {
@@ -406,14 +406,12 @@ TEST_CASE("a removed leader has not lost its majority to a network fault") {
 TEST_CASE("an outage without a visible start is at most as long as the gap in the log") {
   std::vector<std::string> lines = logs::first_election("a");
   lines.push_back(logs::at(30, "a", R"("event":"started","term":1)"));
-  lines.erase(std::remove_if(lines.begin(), lines.end(),
-                             [](const std::string& line) {
-                               return line.find(R"("member":"a")") == std::string::npos;
-                             }),
-              lines.end());
+  std::erase_if(
+
+      lines, [](const std::string& line) { return !line.contains(R"("member":"a")"); });
   const Account account = logs::account_of(lines);
   REQUIRE(account.diagnosis.findings.size() == 1);
-  EXPECT(account.diagnosis.findings[0].why.find("It was back after at most 29 s.") != std::string::npos);
+  EXPECT(account.diagnosis.findings[0].why.contains("It was back after at most 29 s."));
   REQUIRE(account.story.size() == 4);
   EXPECT(account.story[2].about);
   EXPECT(account.story[3].what == "a restarts, after at most 29 s.");
@@ -427,12 +425,11 @@ TEST_CASE("the story gives the gap in the log as the longest possible outage") {
         {logs::at(0, "b", R"("event":"started")"), logs::at(1, "b", follows + '1'),
          logs::at(9000, "b", R"("event":"started")"), logs::at(9001, "b", follows + std::to_string(term))});
     // If a member leads the same term before and after the gap, it led all the time.
-    EXPECT(findings(account).find(std::string("b was down for at most 2 h 30 min") +
-                                  (term == 1 ? "; the leader stayed. " : ". ")) != std::string::npos);
-    EXPECT((findings(account).find("stayed") != std::string::npos) == (term == 1));
-    const auto end = std::find_if(account.story.begin(), account.story.end(), [](const auto& sentence) {
-      return sentence.what == "b goes down, now or later.";
-    });
+    EXPECT(findings(account).contains(std::string("b was down for at most 2 h 30 min") +
+                                      (term == 1 ? "; the leader stayed. " : ". ")));
+    EXPECT((findings(account).contains("stayed")) == (term == 1));
+    const auto end = std::ranges::find_if(
+        account.story, [](const auto& sentence) { return sentence.what == "b goes down, now or later."; });
     REQUIRE(end != account.story.end());
     EXPECT(end->about);
   }
@@ -451,12 +448,12 @@ TEST_CASE("a member that wins soon after its return has not deposed the previous
   for (const std::string self : {"a1", "b2"})
     cluster.loses(26.1, self, "c3", "EOF").finds(27.7, self, "c3").finds(90, self, "c3");
   const std::string found = findings(cluster.without("a1").without("c3").account());
-  EXPECT(found.find("deposed") == std::string::npos);
-  EXPECT(found.find("Leadership moved from c3 to a1, and these logs do not say why.") != std::string::npos);
+  EXPECT(!found.contains("deposed"));
+  EXPECT(found.contains("Leadership moved from c3 to a1, and these logs do not say why."));
   // The missing member led until just before.
   const std::string both = findings(cluster.without("c3").account());
-  EXPECT(both.find("c3 was unreachable for 1.6 s. ") != std::string::npos);
-  EXPECT(both.find("c3 was unreachable for 1.6 s; the leader stayed.") == std::string::npos);
+  EXPECT(both.contains("c3 was unreachable for 1.6 s. "));
+  EXPECT(!both.contains("c3 was unreachable for 1.6 s; the leader stayed."));
 }
 
 TEST_CASE("if several members were away together, only the leader's log shows which one deposed it") {
@@ -473,8 +470,8 @@ TEST_CASE("if several members were away together, only the leader's log shows wh
   cluster.says(18.9, "b2", "raft.node: b2 lost leader c3 at term 10");
   cluster.says(19, "b2", "raft.node: b2 elected leader c3 at term 10").finds(90, "b2", "d4");
   const std::string told = findings(cluster.without("a1").account());
-  EXPECT(told.find("e5 came back after") != std::string::npos);
+  EXPECT(told.contains("e5 came back after"));
   const std::string found = findings(cluster.without("a1").without("c3").account());
-  EXPECT(found.find("a1 and e5 came back after") != std::string::npos);
-  EXPECT(found.find("unreachable, and one of them deposed the healthy leader c3") != std::string::npos);
+  EXPECT(found.contains("a1 and e5 came back after"));
+  EXPECT(found.contains("unreachable, and one of them deposed the healthy leader c3"));
 }

@@ -42,7 +42,7 @@ TEST_CASE("if only other logs can explain a change of leader, the report asks fo
   REQUIRE(account.diagnosis.findings.size() == 1);
   const logs::Finding& finding = account.diagnosis.findings[0];
   EXPECT(finding.what == "Leadership moved from a to b, and these logs do not say why.");
-  EXPECT(finding.remedy.find("Add the logs of a and b") != std::string::npos);
+  EXPECT(finding.remedy.contains("Add the logs of a and b"));
 }
 
 TEST_CASE("the log of a member that returned with a higher term shows what it did") {
@@ -58,7 +58,7 @@ TEST_CASE("the log of a member that returned with a higher term shows what it di
     lines.push_back(at(29, "c", std::string(R"("event":"peer_up","peer":")") + peer + '"'));
   }
   lines.push_back(at(32, "c", R"("event":"follows","leader":"b","term":6)"));
-  std::sort(lines.begin(), lines.end());
+  std::ranges::sort(lines);
   const logs::Account account = account_of(lines);
   REQUIRE(!account.diagnosis.findings.empty());
   const logs::Finding& finding = account.diagnosis.findings[0];
@@ -87,9 +87,9 @@ TEST_CASE("a leader's death is found even if its own log begins with its return"
   REQUIRE(!account.diagnosis.findings.empty());
   EXPECT(account.diagnosis.findings[0].cause == "leader_died");
   EXPECT(name(account, account.diagnosis.findings[0].members[0]) == "c");
-  const auto starts = std::count_if(
-      account.story.begin(), account.story.end(),
-      [](const logs::Sentence& sentence) { return sentence.what.find("c restarts") != std::string::npos; });
+  const auto starts = std::ranges::count_if(
+
+      account.story, [](const logs::Sentence& sentence) { return sentence.what.contains("c restarts"); });
   EXPECT(starts == 1);
 }
 
@@ -169,7 +169,7 @@ TEST_CASE("two etcd clusters are separated, and a single one never is") {
   };
   const auto with = [&](const std::vector<std::string>& more) {
     std::vector<std::string> all = main;
-    all.insert(all.end(), more.begin(), more.end());
+    all.append_range(more);
     return all;
   };
   const std::string other = "etcdserver: starting member ee11 in cluster c2c2";
@@ -179,7 +179,7 @@ TEST_CASE("two etcd clusters are separated, and a single one never is") {
   const logs::Account account(logs::read_lines(both));
   EXPECT(account.history.members().size() == 2);
   EXPECT(account.chronicle.leader_terms.size() == 1);
-  EXPECT(heading(account).find("one of 2 Raft groups") != std::string::npos);
+  EXPECT(heading(account).contains("one of 2 Raft groups"));
   // A group can also be chosen by a member's name; unknown names are errors.
   const std::string second = name(logs::Account(logs::read_lines(both), "e"), 0);
   EXPECT(second == "ee11");

@@ -80,8 +80,7 @@ TEST_CASE(
                                             at(20, "a", R"("event":"timed_out","term":3)"),
                                             at(20, "a", R"("event":"candidate","term":4)")});
   EXPECT(!account.diagnosis.healthy);
-  EXPECT(story(account).find("a starts an election and does not win before these logs end.") !=
-         std::string::npos);
+  EXPECT(story(account).contains("a starts an election and does not win before these logs end."));
 }
 
 namespace {

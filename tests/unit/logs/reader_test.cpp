@@ -85,8 +85,7 @@ TEST_CASE("a start with a name is attributed, however many members share the fil
   const auto found = read_lines(lines);
   REQUIRE(found.processes.size() == 4);
   EXPECT(found.processes[3].id == found.processes[0].id);
-  EXPECT(std::all_of(found.processes.begin(), found.processes.end(),
-                     [](const auto& one) { return one.begins; }));
+  EXPECT(std::ranges::all_of(found.processes, [](const auto& one) { return one.begins; }));
 }
 
 TEST_CASE("two logs in one file, one after the other, keep their own beginnings and ends") {
@@ -165,7 +164,7 @@ TEST_CASE("a name ends with its line, unless all lines are truncated at that wid
        {line_at(1, "embed: name = m\xc3\xbcnchen-1"), line_at(2, "embed: election = 1000ms"),
         line_at(3, "raft: aa11 became follower at term 1")}) {
     // The only character of two bytes is before the cut.
-    const std::size_t cut = kWidth + (line.find('\xc3') != std::string::npos ? 1 : 0);
+    const std::size_t cut = kWidth + (line.contains('\xc3') ? 1 : 0);
     lines.push_back(line.substr(0, cut));
     if (line.size() > cut) lines.push_back(line.substr(cut));
   }

@@ -30,7 +30,7 @@ Account account_of_files(const std::vector<std::string>& lines) {
     reader.begin_text(member + ".log");
     std::uint64_t number = 0;
     for (const std::string& line : lines) {
-      if (line.find(R"("member":")" + member + '"') != std::string::npos) reader.line(line, ++number);
+      if (line.contains(R"("member":")" + member + '"')) reader.line(line, ++number);
     }
     reader.end_text();
   }
@@ -39,9 +39,7 @@ Account account_of_files(const std::vector<std::string>& lines) {
 
 // Counts this sentence in the story.
 std::size_t told(const Account& account, const std::string& what) {
-  return static_cast<std::size_t>(
-      std::count_if(account.story.begin(), account.story.end(),
-                    [&](const logs::Sentence& sentence) { return sentence.what == what; }));
+  return static_cast<std::size_t>(std::ranges::count(account.story, what, &logs::Sentence::what));
 }
 
 // a leads, its process is killed, and b is elected `without_s` later; a starts again and leads again.
@@ -70,7 +68,7 @@ TEST_CASE("a report without problems claims no more than the logs show") {
   EXPECT(account.diagnosis.advice == "A follower that paused briefly may leave no trace in them.");
   std::ostringstream out;
   write_text(account, out);
-  EXPECT(out.str().find("10:00:01.020  a leads in term 1, with the votes of a.") != std::string::npos);
+  EXPECT(out.str().contains("10:00:01.020  a leads in term 1, with the votes of a."));
 }
 
 TEST_CASE("a leader that waits for its disk is distinguished from one that is cut off") {
@@ -105,8 +103,8 @@ TEST_CASE("repeated problems are reported once, with the longest duration") {
   lines.push_back(at(90, "b", R"("event":"peer_up","peer":"a")"));
   const Account account = account_of_files(lines);
   EXPECT(causes(account) == "leader_died ");
-  EXPECT(account.diagnosis.findings[0].why.find(
-             "It was back after 5.8 s. It happened twice, last at 10:01:00") != std::string::npos);
+  EXPECT(account.diagnosis.findings[0].why.contains(
+      "It was back after 5.8 s. It happened twice, last at 10:01:00"));
   EXPECT(account.diagnosis.summary ==
          "No writes from 10:01:00.0 to 10:01:04.8 (4.8 s): the leader a crashed or was killed "
          "(the worst of 2 times).");
@@ -180,9 +178,9 @@ TEST_CASE("an end that no log shows is drawn and written as uncertain") {
   const Account account = account_of(lines);
   std::ostringstream picture;
   write_svg(account, picture);
-  EXPECT(picture.str().find("<rect class=\"unseen\"") != std::string::npos);
-  EXPECT(picture.str().find("b down for at most 29 s") != std::string::npos);
-  EXPECT(picture.str().find("<rect class=\"down\"") == std::string::npos);
+  EXPECT(picture.str().contains("<rect class=\"unseen\""));
+  EXPECT(picture.str().contains("b down for at most 29 s"));
+  EXPECT(!picture.str().contains("<rect class=\"down\""));
   std::ostringstream json;
   write_json(account, json);
   EXPECT(nlohmann::json::parse(json.str())["outages"][0]["beginning_seen"] == false);
@@ -199,12 +197,12 @@ TEST_CASE("texts from logs are escaped in every format of the report") {
   const Account account = account_of(lines);
   std::ostringstream page;
   write_markdown(account, "a.svg", page);
-  EXPECT(page.str().find("<b>") == std::string::npos);
-  EXPECT(page.str().find("\\<b\\>\\|\\*c\\*") != std::string::npos);
+  EXPECT(!page.str().contains("<b>"));
+  EXPECT(page.str().contains("\\<b\\>\\|\\*c\\*"));
   std::ostringstream picture;
   write_svg(account, picture);
-  EXPECT(picture.str().find("&lt;b&gt;|*c*") != std::string::npos);
-  EXPECT(picture.str().find('\x1b') == std::string::npos);
+  EXPECT(picture.str().contains("&lt;b&gt;|*c*"));
+  EXPECT(!picture.str().contains('\x1b'));
   std::ostringstream json;
   write_json(account, json);
   const auto parsed = nlohmann::json::parse(json.str());

@@ -75,8 +75,7 @@ TEST_CASE("a leader that is cut off at the end of the logs falls again, and any 
   EXPECT(made.course.size() > 1);
   EXPECT(made.faults.find("a is cut off") == 0);
   EXPECT(made.unexplained.empty());
-  EXPECT(logs::in_words(account, made)[0].find("in the logs a leads and loses leadership") !=
-         std::string::npos);
+  EXPECT(logs::in_words(account, made)[0].contains("in the logs a leads and loses leadership"));
 }
 
 TEST_CASE("a fragment that names two members is played with three, so that its election can be won") {
@@ -86,7 +85,7 @@ TEST_CASE("a fragment that names two members is played with three, so that its e
   const logs::Reproduction made = reproduced(account);
   EXPECT(made.scenario.cluster.members == 3);
   EXPECT(made.same_course);
-  EXPECT(logs::in_words(account, made).back().find("S3 is a member without a log") != std::string::npos);
+  EXPECT(logs::in_words(account, made).back().contains("S3 is a member without a log"));
 }
 
 TEST_CASE("from a long time with many leaders the worst part is reproduced") {
@@ -111,5 +110,5 @@ TEST_CASE("logs without a leader, or with too many members, are refused with the
   lines.push_back(at(5, "a", R"("event":"configuration","voters":[)" + voters + "]"));
   const auto crowd = logs::reproduce(account_of(lines));
   REQUIRE(!crowd.ok());
-  EXPECT(crowd.error().message.find("and a laboratory has at most 15") != std::string::npos);
+  EXPECT(crowd.error().message.contains("and a laboratory has at most 15"));
 }

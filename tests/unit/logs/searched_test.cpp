@@ -49,9 +49,9 @@ std::vector<logs::EtcdLog> killed_leader() {
 std::vector<logs::EtcdLog> searched(std::vector<logs::EtcdLog> members, const std::string& word) {
   for (logs::EtcdLog& log : members) {
     const auto lacks = [&](const logs::EtcdLine& line) {
-      return logs::etcd(line.s, line.message, line.fields).find(word) == std::string::npos;
+      return !logs::etcd(line.s, line.message, line.fields).contains(word);
     };
-    log.erase(std::remove_if(log.begin(), log.end(), lacks), log.end());
+    std::erase_if(log, lacks);
   }
   return members;
 }
@@ -87,7 +87,7 @@ TEST_CASE("complete logs show which members led, stopped and returned") {
 
 TEST_CASE("logs filtered for errors do not show that no member returned or led") {
   const logs::Account errors = account_of_logs(searched(killed_leader(), "error"));
-  EXPECT(errors.diagnosis.summary.find("to the end of the logs") == std::string::npos);
+  EXPECT(!errors.diagnosis.summary.contains("to the end of the logs"));
   const logs::Account lost = account_of_logs({{{20, "raft.node: aa11 lost leader cc33 at term 3"},
                                                {20.1, "lost TCP streaming connection with remote peer"}},
                                               {{20, "raft.node: bb22 lost leader cc33 at term 3"},
@@ -105,7 +105,7 @@ TEST_CASE("logs filtered for one word do not show that a process stopped unexpec
   for (logs::EtcdLine& line : members[2]) line.fields = R"(,"logger":"raft")";
   const logs::Account raft = account_of_logs(members);
   EXPECT(raft.diagnosis.summary.ends_with("he leader cc33 went down."));
-  EXPECT(raft.diagnosis.findings.at(0).why.find("seems filtered by a word") != std::string::npos);
+  EXPECT(raft.diagnosis.findings.at(0).why.contains("seems filtered by a word"));
   members[2].insert(members[2].begin() + 3, {10, "opened backend db"});
   EXPECT(account_of_logs(members).diagnosis.summary.ends_with("the leader cc33 crashed or was killed."));
 }
@@ -127,8 +127,8 @@ TEST_CASE("a log with hardly any lines does not show that a process stopped unex
   const logs::Account account = account_of_logs(searched(killed_leader(), " became "));
   REQUIRE(!account.diagnosis.findings.empty());
   for (const logs::Finding& finding : account.diagnosis.findings) {
-    EXPECT(finding.what.find("crashed") == std::string::npos);
-    EXPECT(finding.why.find("without a shutdown") == std::string::npos);
+    EXPECT(!finding.what.contains("crashed"));
+    EXPECT(!finding.why.contains("without a shutdown"));
   }
 }
 
@@ -176,7 +176,7 @@ TEST_CASE("a truncated line gives only its complete values") {
     const logs::Account account = cut_at(width, killed_leader());
     EXPECT(account.history.members().size() == 3);
     EXPECT(account.diagnosis.findings.at(0).cause == "leader_died");
-    EXPECT(account.diagnosis.summary.find("he leader cc33 ") != std::string::npos);
+    EXPECT(account.diagnosis.summary.contains("he leader cc33 "));
     EXPECT(account.history.collection().cut > 0);
   }
   // Half an id names no member, and half a number is no term.

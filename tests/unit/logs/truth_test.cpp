@@ -31,7 +31,7 @@ constexpr logs::TimeUs kChangeUs = 500'000;   // for a request, until it is appl
 std::vector<fs::path> below(const fs::path& folder) {
   std::vector<fs::path> paths;
   for (const auto& entry : fs::directory_iterator(folder)) paths.push_back(entry.path());
-  std::sort(paths.begin(), paths.end());
+  std::ranges::sort(paths);
   return paths;
 }
 
@@ -88,22 +88,20 @@ class Story {
   // True if there is an outage of this kind and these members, near these times.
   bool outage(logs::Outage::Kind kind, std::vector<std::uint32_t> members, logs::TimeUs from_us,
               logs::TimeUs until_us, logs::TimeUs near_us) const {
-    std::sort(members.begin(), members.end());
-    return std::any_of(chronicle_.outages.begin(), chronicle_.outages.end(),
-                       [&](const logs::Outage& outage) {
-                         const auto near = [&](logs::TimeUs a, logs::TimeUs b) {
-                           return b == 0 || std::abs(a - b) <= near_us;
-                         };
-                         return outage.kind == kind && outage.members == members &&
-                                near(outage.from_us, from_us) && near(outage.until_us, until_us);
-                       });
+    std::ranges::sort(members);
+    return std::ranges::any_of(chronicle_.outages, [&](const logs::Outage& outage) {
+      const auto near = [&](logs::TimeUs a, logs::TimeUs b) {
+        return b == 0 || std::abs(a - b) <= near_us;
+      };
+      return outage.kind == kind && outage.members == members && near(outage.from_us, from_us) &&
+             near(outage.until_us, until_us);
+    });
   }
   bool changed(logs::Change::Kind kind, const std::string& name, logs::TimeUs time_us) const {
-    return std::any_of(chronicle_.changes.begin(), chronicle_.changes.end(),
-                       [&](const logs::Change& change) {
-                         return change.kind == kind && change.member == member(name) &&
-                                std::abs(change.time_us - time_us) <= kChangeUs;
-                       });
+    return std::ranges::any_of(chronicle_.changes, [&](const logs::Change& change) {
+      return change.kind == kind && change.member == member(name) &&
+             std::abs(change.time_us - time_us) <= kChangeUs;
+    });
   }
   std::size_t outages() const { return chronicle_.outages.size(); }
   bool keeps_the_rules() const { return logs::find_broken_rules(history_).empty(); }
@@ -135,8 +133,8 @@ std::string cause_in(const std::vector<Fact>& facts) {
   for (const Fact& fact : facts) {
     const std::string& what = fact.what;
     const std::vector<std::string> names = names_in(what);
-    const auto is = [&](const char* words) { return what.find(words) != std::string::npos; };
-    const bool led = std::find(names.begin(), names.end(), leader) != names.end();
+    const auto is = [&](const char* words) { return what.contains(words); };
+    const bool led = std::ranges::contains(names, leader);
     if (is("kill -9 ")) {
       suspect = led ? "leader_died" : "";
       harmless = "member_down";
@@ -171,7 +169,7 @@ void expect_truth(const fs::path& folder) {
     CAPTURE(folder.string());
     CAPTURE(what);
     const std::vector<std::string> names = names_in(what);
-    const auto is = [&](const char* words) { return what.find(words) != std::string::npos; };
+    const auto is = [&](const char* words) { return what.contains(words); };
     const auto after = [&](const std::string& words) {
       for (std::size_t next = i + 1; next < facts.size(); ++next) {
         if (facts[next].what.rfind(words, 0) == 0) return facts[next].time_us;
@@ -214,8 +212,7 @@ void expect_stage(const fs::path& folder) {
   const std::vector<Fact> facts = truth_of(folder);
   const auto index = [&](const std::string& name) {
     const auto& members = account.history.members();
-    const auto found = std::find_if(members.begin(), members.end(),
-                                    [&](const logs::Member& member) { return member.name == name; });
+    const auto found = std::ranges::find(members, name, &logs::Member::name);
     REQUIRE(found != members.end());
     return static_cast<std::size_t>(found - members.begin());
   };
@@ -224,7 +221,7 @@ void expect_stage(const fs::path& folder) {
     CAPTURE(folder.string());
     CAPTURE(what);
     const std::vector<std::string> names = names_in(what);
-    const auto is = [&](const char* words) { return what.find(words) != std::string::npos; };
+    const auto is = [&](const char* words) { return what.contains(words); };
     // Looks halfway to the next action, when all members have noticed this one.
     const auto until_next = [&](const std::string& words) {
       std::size_t next = i + 1;
@@ -245,7 +242,7 @@ void expect_stage(const fs::path& folder) {
       const logs::Moment moment = until_next("heal");
       for (std::size_t member = 0; member < moment.members.size(); ++member) {
         const std::string& name = account.history.members()[member].name;
-        const bool cut_off = std::find(names.begin(), names.end(), name) != names.end();
+        const bool cut_off = std::ranges::contains(names, name);
         EXPECT((moment.sides[member] == moment.sides[index(names[0])]) == cut_off);
       }
     } else if (is("remove ")) {
@@ -280,7 +277,7 @@ void expect_again(const fs::path& folder) {
     EXPECT(course ==
            std::vector<std::uint32_t>(made->course.begin(),
                                       made->course.begin() + static_cast<std::ptrdiff_t>(course.size())));
-    EXPECT(std::count(course.begin(), course.end(), fell) <= 1);
+    EXPECT(std::ranges::count(course, fell) <= 1);
   }
 }
 

@@ -183,7 +183,7 @@ TEST_CASE("damaged and unsupported archives are reported, and earlier lines are 
   const std::string whole = gzip(text);
   const Unpacked cut = unpacked(whole.substr(0, whole.size() / 2));
   EXPECT(cut.error == "f: as gzip, it is truncated; the existing part was read");
-  EXPECT(cut.text.find("1:0 2:7919 3:15838 ") != std::string::npos);
+  EXPECT(cut.text.contains("1:0 2:7919 3:15838 "));
   EXPECT(unpacked("BZh91AY and so on").error ==
          "f: is packed as bzip2; expected a text, gzip, tar or zip: unpack it first");
   EXPECT(unpacked("{\\rtf1 and so on").error == "f: is a document (RTF); save it as plain text");
@@ -201,5 +201,5 @@ TEST_CASE("only the beginning of an endless line is kept") {
   REQUIRE(unpacker.add("\nnext\n").ok());
   REQUIRE(unpacker.finish().ok());
   EXPECT(heard.text.size() < logs::Unpacker::kMaxLineBytes + 100);
-  EXPECT(heard.text.find("2:next") != std::string::npos);
+  EXPECT(heard.text.contains("2:next"));
 }

@@ -57,7 +57,7 @@ struct Measured {
 };
 
 inline void expect_part(const std::string& text, const std::string& part) {
-  EXPECT_MESSAGE(text.find(part) != std::string::npos, part, " is not in: ", text);
+  EXPECT_MESSAGE(text.contains(part), part, " is not in: ", text);
 }
 
 }  // namespace raftarium::measure

@@ -25,7 +25,7 @@ struct Replay {
     const lab::Journal journal = lab::journal_of(*saved(detail.scenario));
     while (run.has_due(detail.scenario.end_us(), journal)) {
       run.step(journal);
-      events.insert(events.end(), run.world().events().begin(), run.world().events().end());
+      events.append_range(run.world().events());
     }
     EXPECT(run.world().violations().empty());
   }
@@ -287,7 +287,7 @@ TEST_SUITE("changed rules and dialects") {
                 "This is not Raft's rule: may_commit = copies >= 2.");
     expect_part(caveats_of(valid_plan(with_rules("stability", "")), 0), "the clients are in London");
     expect_part(caveats_of(valid_plan("three_sites"), 0), "five heartbeat intervals");
-    EXPECT(caveats_of(valid_plan("three_sites"), 1).find("five heartbeat") == std::string::npos);
+    EXPECT(!caveats_of(valid_plan("three_sites"), 1).contains("five heartbeat"));
   }
 
   TEST_CASE("a lease read takes only the way to the leader and back, also without a no-op entry") {

@@ -67,7 +67,7 @@ TEST_CASE("a percentile that the runs cannot support is in no sentence, figure o
              (i >= one.supported));
       EXPECT((figures[i].text == "–") == (i >= one.supported));
     }
-    const auto says = [&](const char* part) { return all.sentence().find(part) != std::string::npos; };
+    const auto says = [&](const char* part) { return all.sentence().contains(part); };
     EXPECT(says("too few for a median") == (one.supported == 0));
     EXPECT(says("90 % under") == (one.supported == 2));
     EXPECT(says("99 % under") == (one.supported == 3));
@@ -86,7 +86,7 @@ TEST_CASE("the JSON has the figures of the runs in milliseconds, and no mean if 
   values_ms.reserve(50);
   for (std::uint64_t run = 0; run < 50; ++run)
     values_ms.push_back(static_cast<double>(all.results.at(1, run).values[0]) / 1000);
-  std::sort(values_ms.begin(), values_ms.end());
+  std::ranges::sort(values_ms);
   EXPECT(variants[1]["unfinished"] == 0);
   EXPECT(variants[1]["p50_ms"] == values_ms[24]);
   EXPECT(variants[1]["p90_ms"] == values_ms[44]);
@@ -100,7 +100,7 @@ TEST_CASE("the CSV has a line for each run, and an unfinished run has no value")
   const Measured all(kTwoTimeouts, 20);
   const std::string csv = to_csv(all.plan, all.results);
   EXPECT(csv.starts_with("variant,seed,election_ms,election_cause,write_ms,write_cause\n"));
-  EXPECT(std::count(csv.begin(), csv.end(), '\n') == 41);
+  EXPECT(std::ranges::count(csv, '\n') == 41);
   expect_part(csv, ",,unfinished,,unfinished\n");
 }
 
@@ -113,8 +113,7 @@ TEST_CASE("a label stays text in a spreadsheet and in a picture") {
   const std::string svg = to_svg(all.plan, all.results, 0, 1);
   expect_part(svg, "&lt;b&gt;&amp;");
   EXPECT(svg.find("</svg>") == svg.rfind("</svg>"));
-  for (const std::string& text : {csv, svg, to_json(all.plan, all.results)})
-    EXPECT(text.find('\x1b') == std::string::npos);
+  for (const std::string& text : {csv, svg, to_json(all.plan, all.results)}) EXPECT(!text.contains('\x1b'));
 }
 
 TEST_CASE("each run is a dot at its value, and unfinished runs are beyond the axis") {

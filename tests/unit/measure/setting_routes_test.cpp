@@ -100,7 +100,7 @@ std::string simulated_value(const lab::Scenario& scenario, const std::string& na
 
 // Only a file can contradict itself, because its other fields are of the same layer.
 bool is_expected_refusal(SettingRoute route, const lab::SettingInfo& info, const std::string& why) {
-  const auto says = [&](const std::string& part) { return why.find(part) != std::string::npos; };
+  const auto says = [&](const std::string& part) { return why.contains(part); };
   if (route == SettingRoute::File && info.name == "sync_median")
     return says("overrides it") || says("at least the median");
   if (!says(info.name)) return false;
@@ -166,7 +166,7 @@ TEST_CASE("the order of changes never matters, and their result survives saving"
     INFO(lines, lab::to_json(scenario, false));
     std::vector<lab::SettingChange> changes = lab::parse_setting_changes(lines, scenario.cluster).value();
     const auto forward = lab::with_settings(scenario, changes);
-    std::reverse(changes.begin(), changes.end());
+    std::ranges::reverse(changes);
     const auto backward = lab::with_settings(scenario, changes);
     REQUIRE(forward.ok() == backward.ok());
     if (!forward) continue;

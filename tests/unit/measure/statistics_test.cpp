@@ -40,7 +40,7 @@ TEST_CASE("about 95 % of the intervals of a percentile contain the true one") {
   for (int experiment = 0; experiment < 1000; ++experiment) {
     std::vector<std::int64_t> values(400);
     for (std::int64_t& value : values) value = prng.below(1'000'000);
-    std::sort(values.begin(), values.end());
+    std::ranges::sort(values);
     for (std::size_t i = 0; i < kPercentiles.size(); ++i) {
       const Estimate estimate = percentile_of(values, kPercentiles[i]).value();
       const std::int64_t truth = kPercentiles[i].percent * 10'000;

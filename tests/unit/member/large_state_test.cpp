@@ -107,8 +107,8 @@ TEST_CASE("a learner joins a member whose state is above 64 MiB, and says what i
   };
   exchange();
   REQUIRE_FALSE(told.refused_snapshots.empty());
-  EXPECT_MESSAGE(told.refused_snapshots[0].find("; its " + std::to_string(kBytes) +
-                                                " bytes do not travel in the message") != std::string::npos,
+  EXPECT_MESSAGE(told.refused_snapshots[0].contains("; its " + std::to_string(kBytes) +
+                                                    " bytes do not travel in the message"),
                  told.refused_snapshots[0]);
   EXPECT(learner.machine().text.empty());
   copies = true;

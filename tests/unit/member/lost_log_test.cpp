@@ -108,8 +108,7 @@ TEST_CASE("a member does not start without a file that it once had") {
       EXPECT_FALSE(cluster.try_start(1, false).ok());
       disk.kill();
       // Nor does a second first start take what is left, unless that is only the first snapshot.
-      if (std::all_of(left.begin(), left.end(), [](const auto& name) { return name.ends_with(".snap"); }))
-        continue;
+      if (std::ranges::all_of(left, [](const auto& name) { return name.ends_with(".snap"); })) continue;
       EXPECT_FALSE(cluster.try_start(1, true).ok());
       EXPECT(disk.names() == left);
     }

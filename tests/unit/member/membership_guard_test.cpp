@@ -28,7 +28,7 @@ Ids voters_of(const Member& member) {
 }
 
 auto count_given_up(const Output& output, Refusal why) {
-  return std::count_if(output.events.begin(), output.events.end(), [&](const raft::Event& event) {
+  return std::ranges::count_if(output.events, [&](const raft::Event& event) {
     return event.kind == raft::Event::Kind::ConfChangeRefused && event.refusal == why;
   });
 }

@@ -22,8 +22,8 @@ Machine leader_with(const storage::WalOptions& wal, const SnapshotPolicy& snapsh
 
 std::size_t count_files(const Machine& machine, std::string_view ending) {
   const std::vector<std::string> names = machine.simulated()->names();
-  return static_cast<std::size_t>(std::count_if(
-      names.begin(), names.end(), [&](const std::string& name) { return name.ends_with(ending); }));
+  return static_cast<std::size_t>(
+      std::ranges::count_if(names, [&](const std::string& name) { return name.ends_with(ending); }));
 }
 
 TEST_CASE(
@@ -92,8 +92,9 @@ TEST_CASE(
   tick(1);
   std::size_t replies = 0;
   for (const Output& output : trio.outputs) {
-    replies += static_cast<std::size_t>(std::count_if(
-        output.messages.begin(), output.messages.end(),
+    replies += static_cast<std::size_t>(std::ranges::count_if(
+
+        output.messages,
         [](const raft::Message& m) { return m.from == kThree && m.type == MessageType::MsgAppResp; }));
   }
   EXPECT(replies <= 4);
@@ -140,8 +141,7 @@ TEST_CASE("a follower keeps few of the snapshots that it receives, with or witho
     member.step(message);
     pump(member);
   }
-  EXPECT(std::count_if(received.begin(), received.end(), [](const auto& one) { return !one.expired(); }) ==
-         1);
+  EXPECT(std::ranges::count_if(received, [](const auto& one) { return !one.expired(); }) == 1);
   machine.simulated()->set_full(false);
   for (int tick = 0; tick < 10; ++tick) member.tick();
   pump(member);

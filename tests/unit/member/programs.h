@@ -174,8 +174,6 @@ class Programs {
   }
 };
 
-inline bool mentions(const std::string& text, const char* part) {
-  return text.find(part) != std::string::npos;
-}
+inline bool mentions(const std::string& text, const char* part) { return text.contains(part); }
 
 }  // namespace raftarium::member

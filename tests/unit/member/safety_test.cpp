@@ -385,8 +385,7 @@ TEST_CASE("many waiting reads are all answered, in order") {
   cluster.settle();
   const auto& answers = cluster.server(kOne).seen.answers;
   EXPECT(answers.size() == kReads);
-  EXPECT(std::is_sorted(answers.begin(), answers.end(),
-                        [](const auto& a, const auto& b) { return a.ticket < b.ticket; }));
+  EXPECT(std::ranges::is_sorted(answers, [](const auto& a, const auto& b) { return a.ticket < b.ticket; }));
 }
 
 }  // namespace raftarium::member

@@ -80,7 +80,7 @@ TEST_CASE("a member stops at an unreadable command or change in the log") {
       for (const NotUnderstood& entry : output.not_understood) {
         ++told;
         EXPECT(entry.id == raft::EntryId{Term(1), Index(2)});
-        EXPECT(entry.why.find("expected") != std::string::npos);
+        EXPECT(entry.why.contains("expected"));
       }
     }
     EXPECT(told > 0);
@@ -107,8 +107,7 @@ TEST_CASE("a snapshot with an unreadable store is refused without changing the m
   REQUIRE(refused.size() == 2);
   EXPECT(refused[0].find(
              "the snapshot of entry 9 from member 2 is not taken: store snapshot+0: expected") == 0);
-  EXPECT(refused[1].find("; its 7 bytes do not travel in the message, so copy its file before step()") !=
-         std::string::npos);
+  EXPECT(refused[1].contains("; its 7 bytes do not travel in the message, so copy its file before step()"));
   EXPECT(machine.member().node().commit() == Index(1));
   EXPECT(machine.member().node().term() == Term(0));
 }
@@ -151,7 +150,7 @@ TEST_CASE("a member with must_exist does not start on a log that has lost its en
   for (int start = 0; start < 2; ++start) {
     const auto refused = Member::start(config_of(kOne), disk, options);
     REQUIRE_FALSE(refused.ok());
-    EXPECT(refused.error().message.find("may be lost, so keep its files") != std::string::npos);
+    EXPECT(refused.error().message.contains("may be lost, so keep its files"));
     disk.kill();
   }
   options.must_exist = false;

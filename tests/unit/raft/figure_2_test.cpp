@@ -126,7 +126,7 @@ class CoreServer {
     for (const Entry& entry : node_->entries(Index(1), status.last_index + 1, kNoLimit).entries)
       facts.insert(facts.end(),
                    {entry.term.value(), entry.data.empty() ? 0 : std::stoull(entry.data.str())});
-    facts.insert(facts.end(), applied_.begin(), applied_.end());
+    facts.append_range(applied_);
     for (const ProgressView& peer : status.progress) {
       if (peer.id != status.id) facts.insert(facts.end(), {peer.next.value(), peer.match.value()});
     }

@@ -85,7 +85,7 @@ TEST_CASE("a message that is too short, too long or of another version is refuse
   for (std::size_t size = 0; size < whole.size(); ++size) {
     const auto cut = decode_message(whole.sub(0, size));
     REQUIRE_FALSE(cut.ok());
-    EXPECT(cut.error().message.find("expected") != std::string::npos);
+    EXPECT(cut.error().message.contains("expected"));
   }
   EXPECT_FALSE(decode_message(Bytes(whole.str() + "x")).ok());
   std::string newer = whole.str();

@@ -61,8 +61,7 @@ TEST_CASE("a removed or demoted leader hands over once the others know about the
       EXPECT(cluster[2].role() == Role::Leader);
       EXPECT(cluster[3].leader() == id(2));
       const auto& events = cluster.member(1).recorder->events;
-      const auto left = std::find_if(events.begin(), events.end(),
-                                     [](const Event& e) { return e.kind == Event::Kind::LeaderLeft; });
+      const auto left = std::ranges::find(events, Event::Kind::LeaderLeft, &Event::kind);
       REQUIRE(left != events.end());
       EXPECT(left->peer == id(2));
       EXPECT(left->learner == (type == ConfChangeType::AddLearnerNode));

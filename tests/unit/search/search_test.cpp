@@ -20,7 +20,7 @@ namespace {
 
 bool is_among_first(std::size_t count, Kind kind, const std::string& name, const std::string& query) {
   const std::vector<Result> results = find(query, count);
-  return std::any_of(results.begin(), results.end(), [&](const Result& result) {
+  return std::ranges::any_of(results, [&](const Result& result) {
     return result.item->kind == kind && result.item->name == name;
   });
 }

@@ -26,8 +26,8 @@ Command on_client_message(Kind kind, const ClientMessage& message) {
 
 void deliver_between_servers(World& world) {
   while (true) {
-    const auto next = std::find_if(world.flights().begin(), world.flights().end(),
-                                   [&](const auto& one) { return !world.is_held(one.second); });
+    const auto next =
+        std::ranges::find_if(world.flights(), [&](const auto& one) { return !world.is_held(one.second); });
     if (next == world.flights().end()) return;
     apply(world, delivery_of(next->first));
   }

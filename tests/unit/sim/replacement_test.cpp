@@ -49,7 +49,7 @@ struct Replacements {
     if (leader == raft::kNone) return false;
     const raft::ConfState now = world.member(leader).status().conf_state;
     if (now.has(node) || !now.voters_outgoing.empty()) return false;
-    return std::all_of(now.voters.begin(), now.voters.end(), [&](NodeId voter) {
+    return std::ranges::all_of(now.voters, [&](NodeId voter) {
       const raft::Status status = world.member(voter).status();
       return !status.conf_state.has(node) && status.hard_state.term == term(world, leader);
     });
@@ -162,7 +162,7 @@ struct Replacements {
     if (leader == raft::kNone) return false;
     const raft::ConfState now = world.member(leader).status().conf_state;
     const auto all = world.members();
-    return std::all_of(all.begin(), all.end(), [&](NodeId node) {
+    return std::ranges::all_of(all, [&](NodeId node) {
       return !now.has(node) ||
              (world.process(node) == ProcessState::Running && value(world, node, "after") == written);
     });

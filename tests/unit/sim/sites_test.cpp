@@ -54,12 +54,12 @@ std::vector<TimeUs> flight_times(World& world, raft::NodeId from, raft::NodeId t
       times_us.push_back(event.time_us - sent_us[event.message_id]);
   }
   REQUIRE_FALSE(times_us.empty());
-  std::sort(times_us.begin(), times_us.end());
+  std::ranges::sort(times_us);
   return times_us;
 }
 
 void expect_tail(std::vector<TimeUs> times_us, const Tail& tail, std::int64_t within_percent) {
-  std::sort(times_us.begin(), times_us.end());
+  std::ranges::sort(times_us);
   const TimeUs median_us = times_us[times_us.size() / 2];
   const TimeUs p99_us = times_us[times_us.size() * 99 / 100];
   INFO("median ", median_us, ", 99th percentile ", p99_us, " of ", times_us.size());
@@ -121,8 +121,8 @@ TEST_SUITE("tails") {
     base::Prng prng(7);
     std::vector<TimeUs> times_us(10'000);
     for (TimeUs& time_us : times_us) time_us = draw({1, kMaxTailUs}, prng);
-    EXPECT(*std::min_element(times_us.begin(), times_us.end()) == 1);
-    EXPECT(*std::max_element(times_us.begin(), times_us.end()) == kMaxTailUs);
+    EXPECT(*std::ranges::min_element(times_us) == 1);
+    EXPECT(*std::ranges::max_element(times_us) == kMaxTailUs);
   }
 
   TEST_CASE("the logarithm is exact for powers of two, and close between them") {

@@ -167,8 +167,8 @@ TEST_CASE("streams are uniform and independent of their neighbours and of neighb
     ++cells[2 * cell + next_seed.next(same).below(2)];
   }
   // Each cell expects 1,000, with a standard deviation of 31.
-  EXPECT(*std::min_element(cells.begin(), cells.end()) > 850);
-  EXPECT(*std::max_element(cells.begin(), cells.end()) < 1150);
+  EXPECT(*std::ranges::min_element(cells) > 850);
+  EXPECT(*std::ranges::max_element(cells) < 1150);
 }
 
 }  // namespace raftarium::sim

@@ -152,7 +152,7 @@ class RandomRun {
         const member::Member& member = world_.member(voter);
         return member.running() && !member.status().conf_state.has(node) && !world_.sync_ends_us(voter);
       };
-      const auto informed = std::count_if(known.voters.begin(), known.voters.end(), knows);
+      const auto informed = std::ranges::count_if(known.voters, knows);
       if (2 * static_cast<std::size_t>(informed) <= known.voters.size()) continue;
       apply(world_, act(Kind::Crash, node));
       off_.push_back(node);

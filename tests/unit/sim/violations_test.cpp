@@ -152,8 +152,7 @@ TEST_CASE("replaced disks of all members: the last copy of an acknowledged write
   const Violation& lost = world.violations().front();
   EXPECT(lost.property == Property::AcknowledgedWrite);
   EXPECT_MESSAGE(
-      lost.why.find(" answered request 1 as of entry 2, and its last copy is lost with the disk of S3") !=
-          std::string::npos,
+      lost.why.contains(" answered request 1 as of entry 2, and its last copy is lost with the disk of S3"),
       lost.why);
 }
 

@@ -73,7 +73,7 @@ TEST_CASE("an unfinished snapshot gets no name, and a damaged one returns no las
   REQUIRE(disk.write(*file, *size - 2, {&wrong, 1}).ok());
   auto damaged = SnapshotFile::open(disk, mark, kIdentity);
   REQUIRE(damaged.ok());
-  EXPECT(damaged->verify().error().message.find("checksum mismatch") != std::string::npos);
+  EXPECT(damaged->verify().error().message.contains("checksum mismatch"));
   EXPECT_FALSE(SnapshotFile::open(disk, mark, Identity{8, raft::NodeId(2)}).ok());
 }
 

@@ -117,16 +117,15 @@ TEST_CASE("each form that a refusal or an assumption suggests is read as meant")
     const std::string text = advice.text;
     const std::string warnings = warnings_of(reading_of(text));
     INFO(text, "\n", warnings);
-    EXPECT(warnings.find(advice.warning) != std::string::npos);
+    EXPECT(warnings.contains(advice.warning));
     const auto table = parse_table(advice.rewritten);
     EXPECT((table ? to_text(*table) : table.error().message) == advice.table);
   }
 }
 
 TEST_CASE("a bare number above the header is not dropped") {
-  EXPECT(
-      warnings_of(reading_of("12234\n112\n1 2 3 4 5 <- index\n12\n12\n")).find("line 1: cannot ignore") !=
-      std::string::npos);
+  EXPECT(warnings_of(reading_of("12234\n112\n1 2 3 4 5 <- index\n12\n12\n"))
+             .contains("line 1: cannot ignore"));
 }
 
 // In `entry`, T stands for the term, I for the index and C for a command.
@@ -181,8 +180,8 @@ TEST_CASE("a random table in an ambiguous notation is read as meant, or comes wi
     if (!warnings_of(reading).empty()) continue;
     INFO(text, to_text(reading->table));
     EXPECT((gap.empty() || notation.first_index == 1));
-    EXPECT(std::equal(logs.begin(), logs.end(), reading->table.rows.begin(), reading->table.rows.end(),
-                      [](const auto& log, const Row& row) { return log == row.log; }));
+    EXPECT(std::ranges::equal(logs, reading->table.rows,
+                              [](const auto& log, const Row& row) { return log == row.log; }));
   }
 }
 

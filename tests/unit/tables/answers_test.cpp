@@ -130,7 +130,7 @@ TEST_CASE("a repair begins above every current term") {
 TEST_CASE("an entry can be lost although all who can win now have it") {
   const Table table = typed("1 2 5; 1 2 5; 1 3 6; 4; -");
   EXPECT(short_answer(table) == "S1, S2 and S3, safe through 0");
-  EXPECT(safety(table).unsafe.front().why.find("S4 cannot win now") != std::string::npos);
+  EXPECT(safety(table).unsafe.front().why.contains("S4 cannot win now"));
 }
 
 TEST_CASE("an entry is not safe if it takes a write to lose it") {
@@ -178,7 +178,7 @@ TEST_CASE("a crashed server does not vote and is not repaired, but may come back
 
 TEST_CASE("an entry with two commands cannot occur, and is not safe") {
   const Table table = typed("1 1; 1 x=1 1 y=1; 1 x ← 1 1 y=2");
-  EXPECT(can_occur(table).contradictions.at(0).why.find("y=1 and y=2") != std::string::npos);
+  EXPECT(can_occur(table).contradictions.at(0).why.contains("y=1 and y=2"));
   EXPECT(safety(table).safe_through == raft::Index(1));
   EXPECT_FALSE(scenario_of(table).ok());
 }

@@ -167,7 +167,7 @@ TEST_CASE("a remark that is not known to be harmless is refused, and is ignored 
     const std::string said = table_or_error("S1: 1 1 2\nS2: 1 1 " + remark + "\nS3: 1");
     INFO(remark, ": ", said);
     EXPECT(said.starts_with("line 2: cannot ignore"));
-    EXPECT(said.find("after the log and a #") != std::string::npos);
+    EXPECT(said.contains("after the log and a #"));
     const std::string comment = remark.substr(remark.starts_with("<- ") ? 3 : 0);
     EXPECT(table_or_error("S1: 1 1 2\nS2: 1 1 # " + comment + "\nS3: 1") == "1 1 2; 1 1; 1");
   }
@@ -194,8 +194,7 @@ TEST_CASE("a row for several servers is refused, unless they are numbered") {
                                  "AB",
                                  "BC",
                                  "Node ABC"})
-    EXPECT_MESSAGE(
-        table_or_error("Leader: 1 1 2\n" + name + ": 1 1").find("S2-S3: 1 1") != std::string::npos, name);
+    EXPECT_MESSAGE(table_or_error("Leader: 1 1 2\n" + name + ": 1 1").contains("S2-S3: 1 1"), name);
   EXPECT(table_or_error("Leader: 1 1 2\nS2-S3: 1 1") == "Leader: 1 1 2; S2: 1 1; S3: 1 1");
   EXPECT(table_or_error("one: 1 1; others: 1") == "one: 1 1; others: 1");  // as in a link
 }
@@ -235,8 +234,7 @@ TEST_CASE("an ignored column has only values, harmless remarks and comments") {
     const std::string table(before);
     INFO(table);
     for (const char* cell : {"x3", "one more", "has a no-op too", "led in 2"})
-      EXPECT_MESSAGE(
-          table_or_error(base::text(before, cell, after)).find("cannot ignore") != std::string::npos, cell);
+      EXPECT_MESSAGE(table_or_error(base::text(before, cell, after)).contains("cannot ignore"), cell);
     for (const char* cell : {"stale", "# one more"})
       EXPECT(table_or_error(base::text(before, cell, after)) == "1 1 2; 1 1; 1");
   }
@@ -250,7 +248,7 @@ TEST_CASE("a number that may stand for further entries or servers is refused") {
         "server,log,commitIndex\nS1,1 1 2,2\nS2,1 1,3", "S1: 1 1 2\nS2: 1 1\ncommitIndex = 4",
         "server,log,extra\nS1,1 1 2,2\nS2,1 1,3", "server,term,log,more\nS1,3,1 1 2,2\nS2,3,1 1,3",
         "S1: 1 1 2 extra=2\nS2: 1 1 extra=3"})
-    EXPECT_MESSAGE(table_or_error(text).find("cannot ignore") != std::string::npos, std::string(text));
+    EXPECT_MESSAGE(table_or_error(text).contains("cannot ignore"), std::string(text));
   for (const char* text :
        {"S1: 1 1 2 (lastIndex=3)\nS2: 1 1 (lastIndex=2)", "S1: 1 1 2 (commit=3)\nS2: 1 1 (commit=2)",
         "S1: 1 1 2\nS2: 1 1\ncommitIndex = 3",
@@ -278,7 +276,7 @@ TEST_CASE("a short row is not lost behind a label") {
     const std::string said = table_or_error(text);
     INFO(std::string(text), "\n", said);
     EXPECT(said.starts_with("line 1: cannot ignore"));
-    EXPECT(said.find("such as \"S1: 1 ") != std::string::npos);
+    EXPECT(said.contains("such as \"S1: 1 "));
   }
 }
 
@@ -294,8 +292,7 @@ TEST_CASE("a line that reports a crash is refused, unless the server's row has i
   for (const std::string line :
        {"Crashed: S1", "Down: 1", "Offline: Server 1", "The crashed server is S1."}) {
     INFO(line);
-    EXPECT(table_or_error("S1: 1 1 2\nS2: 1 1\nS3: 1\n" + line).find("S1: 1 1 2 (crashed)") !=
-           std::string::npos);
+    EXPECT(table_or_error("S1: 1 1 2\nS2: 1 1\nS3: 1\n" + line).contains("S1: 1 1 2 (crashed)"));
     EXPECT(table_or_error("S1: 1 1 2 (crashed)\nS2: 1 1\nS3: 1\n" + line) == "1 1 2 (crashed); 1 1; 1");
   }
 }
@@ -310,15 +307,14 @@ TEST_CASE("a crash among other words is refused") {
     const std::string said = table_or_error("S1: 1 1 2\nS2: 1 1 " + remark);
     INFO(said);
     EXPECT(said.starts_with("line 2"));
-    EXPECT(said.find("whether the server is down") != std::string::npos);
+    EXPECT(said.contains("whether the server is down"));
   }
   EXPECT_FALSE(parse_table("S1: (term 1) (term 1)\nS2: (term 1) (term 3, crashed)").ok());
   EXPECT_FALSE(parse_table("server,log,note\nS1,1 1 2,old leader crashed\nS2,1 1,").ok());
 }
 
 TEST_CASE("the refusal of a crash quotes the remark in its own order") {
-  EXPECT(table_or_error("S1: 1 1 2 (restarted, crashed)\nS2: 1 1").find("from \"restarted, crashed\"") !=
-         std::string::npos);
+  EXPECT(table_or_error("S1: 1 1 2 (restarted, crashed)\nS2: 1 1").contains("from \"restarted, crashed\""));
 }
 
 TEST_CASE("the refusal of an index that does not count up names its line and entry") {

@@ -49,7 +49,7 @@ class Cores {
   // Delivers the oldest message among the servers from `first` to `last`. Returns false if there is none.
   bool deliver(std::size_t first, std::size_t last) {
     const auto is_inside = [&](raft::NodeId id) { return id.value() > first && id.value() <= last + 1; };
-    const auto next = std::find_if(sent_.begin(), sent_.end(), [&](const raft::Message& message) {
+    const auto next = std::ranges::find_if(sent_, [&](const raft::Message& message) {
       return is_inside(message.from) && is_inside(message.to);
     });
     if (next == sent_.end()) return false;
@@ -80,7 +80,7 @@ class Cores {
       const raft::Ready ready = nodes_[at].ready();
       if (!ready.entries.empty()) disks_[at].append(ready.entries);
       if (!ready.hard_state.is_empty()) disks_[at].set_hard_state(ready.hard_state);
-      sent_.insert(sent_.end(), ready.messages.begin(), ready.messages.end());
+      sent_.append_range(ready.messages);
       nodes_[at].advance();
     }
   }
@@ -144,7 +144,7 @@ Explorer::Id Explorer::id_of(const Server& server) {
 Explorer::Cluster Explorer::cluster_of(const Servers& servers) {
   Cluster cluster;
   for (const Server& server : servers) cluster += id_of(server);
-  std::sort(cluster.begin(), cluster.end());
+  std::ranges::sort(cluster);
   return cluster;
 }
 
@@ -253,7 +253,7 @@ Explorer::Clusters Explorer::closure(const Clusters& first,
   Clusters seen;
   std::vector<const Cluster*> open;
   const auto reach = [&](Cluster cluster) {
-    std::sort(cluster.begin(), cluster.end());
+    std::ranges::sort(cluster);
     const auto [found, is_new] = seen.insert(std::move(cluster));
     if (is_new) open.push_back(&*found);
   };
@@ -271,7 +271,7 @@ void Explorer::explore_from_empty(raft::Term last_term, std::size_t entries) {
     take_steps(cluster, last_term, entries, reach);
   });
   std::erase_if(reached_, [&](const Cluster& cluster) {
-    return std::any_of(cluster.begin(), cluster.end(), [&](Id id) { return servers_[id]->leads; });
+    return std::ranges::any_of(cluster, [&](Id id) { return servers_[id]->leads; });
   });
   Clusters late;
   for (Cluster cluster : reached_) {

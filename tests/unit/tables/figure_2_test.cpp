@@ -50,13 +50,13 @@ class Figure2Model {
 
  private:
   void reach(ModelCluster cluster) {
-    std::sort(cluster.begin(), cluster.end());
+    std::ranges::sort(cluster);
     std::string key;
     for (const ModelServer& server : cluster) key += server + '|';
     if (!seen_.insert(key).second) return;
     ModelCluster shown = cluster;
     for (ModelServer& server : shown) server.erase(0, kModelTerm);
-    std::sort(shown.begin(), shown.end());
+    std::ranges::sort(shown);
     auto& commits = highest_commits[shown];
     for (const ModelServer& server : cluster) {
       char& highest = commits[server.substr(kModelTerm)];
@@ -171,7 +171,7 @@ TEST_CASE("another command makes a table impossible exactly if no run of Figure 
       for (std::size_t at = 1; at < reached.first[row].size(); ++at) {
         ModelCluster changed = reached.first;
         changed[row][at] ^= 1;
-        std::sort(changed.begin(), changed.end());
+        std::ranges::sort(changed);
         const bool occurs = model.highest_commits.contains(changed);
         impossible += occurs ? 0 : 1;
         REQUIRE(contradictions(table_of_model(changed)).empty() == occurs);

@@ -41,7 +41,7 @@ void expect_true_voters(const Occurrence& answer) {
     if (end == std::string::npos) continue;
     std::vector<std::string> names{"itself"};
     for (const std::string& name : voters[step.substr(0, end)]) names.push_back(name);
-    EXPECT_MESSAGE(step.find(" by " + base::listed(names) + ", and") != std::string::npos, step);
+    EXPECT_MESSAGE(step.contains(" by " + base::listed(names) + ", and"), step);
   }
 }
 
@@ -109,7 +109,7 @@ TEST_CASE("a term without entries has one leader, so it explains the copies of o
 TEST_CASE("a history that is too long to play is undecided") {
   const Occurrence answer = can_occur(parse_table("1 99999; 1; 1").value());
   EXPECT_FALSE(answer.possible.has_value());
-  EXPECT(answer.why.find("2000 elections") != std::string::npos);
+  EXPECT(answer.why.contains("2000 elections"));
 }
 
 TEST_CASE("no table of a random run is called impossible") {
@@ -141,7 +141,7 @@ TEST_CASE("no table of a random run is called impossible") {
       if (move % 10 != 0) continue;
       ++tables;
       const Occurrence answer = can_occur(table);
-      EXPECT(answer.why.find("other logs") == std::string::npos);
+      EXPECT(!answer.why.contains("other logs"));
       undecided += answer.possible ? 0 : 1;
     }
   }
@@ -198,7 +198,7 @@ TEST_CASE("nearly all random tables are decided, and their histories play") {
     const Table table = random_branching_table(prng);
     INFO(to_text(table));
     const Occurrence answer = can_occur(table);
-    EXPECT(answer.why.find("other logs") == std::string::npos);
+    EXPECT(!answer.why.contains("other logs"));
     if (answer.history && count % 10 == 0) played_answer(to_text(table));
     impossible += answer.possible == false ? 1 : 0;
     undecided += answer.possible ? 0 : 1;

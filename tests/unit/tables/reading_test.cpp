@@ -69,8 +69,8 @@ TEST_CASE("titles, headers, totals and page numbers are reported, and do not bec
     EXPECT(resembles_table(text));
     for (Row& row : reading->table.rows) row = {.log = row.log};
     EXPECT(to_text(reading->table) == "1 1 2; 1 1; 1 3");
-    const auto lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) -
-                       (text.find("\n\n") == text.npos ? 0 : 1);
+    const auto lines =
+        static_cast<std::size_t>(std::ranges::count(text, '\n')) - (!text.contains("\n\n") ? 0 : 1);
     if (reading->assumptions.empty()) EXPECT(reading->servers.size() + reading->ignored.size() == lines);
   }
 }
@@ -82,7 +82,7 @@ TEST_CASE("pasted tables are read as they are meant, or refused by name") {
     const auto reading = reading_of(form.text);
     INFO(form.name, ": ", all_said(reading));
     EXPECT(table_or_refusal(reading) == form.table);
-    EXPECT(all_said(reading).find(form.said) != std::string::npos);
+    EXPECT(all_said(reading).contains(form.said));
     if (!reading) continue;
     ++read;
     EXPECT(resembles_table(form.text));
@@ -112,7 +112,7 @@ TEST_CASE("a table without the whole logs of voters, or at odds with its own wor
     const std::string input = text;
     INFO(input, said);
     EXPECT(!reading.ok());
-    EXPECT(said.find(why) != std::string::npos);
+    EXPECT(said.contains(why));
   }
 }
 
@@ -136,7 +136,7 @@ TEST_CASE("a ditto mark of dashes or commas is not read as a hole") {
          {base::text("S1: 1 1 2\nS2: ", mark), base::text("S1: 1 1 2\nS2: ", mark, ' ', mark, " 3"),
           base::text("S1\t1\t1\t2\nS2\t1\t", mark, "\t3")}) {
       const auto reading = reading_of(text);
-      EXPECT_MESSAGE((!reading.ok() && all_said(reading).find("ditto mark") != std::string::npos), text);
+      EXPECT_MESSAGE((!reading.ok() && all_said(reading).contains("ditto mark")), text);
     }
   }
   EXPECT(to_text(reading_of("S1 ,1,1\nS2 ,,").value().table) == "1 1; -");
@@ -145,7 +145,7 @@ TEST_CASE("a ditto mark of dashes or commas is not read as a hole") {
 TEST_CASE("columns that may be terms are read as indexes only with a warning") {
   const auto reading = reading_of("server,term1,term2,term3\nA,1,1,2\nB,1,1,0");
   EXPECT(reading.ok());
-  EXPECT(all_said(reading).find("not a count of entries") != std::string::npos);
+  EXPECT(all_said(reading).contains("not a count of entries"));
 }
 
 TEST_CASE("a column that says who has crashed is not reported as ignored") {
@@ -156,7 +156,7 @@ TEST_CASE("a column that says who has crashed is not reported as ignored") {
     INFO(text, all_said(reading));
     REQUIRE(reading.ok());
     EXPECT(reading->table.rows[0].crashed);
-    EXPECT(all_said(reading).find("not part of the logs") == std::string::npos);
+    EXPECT(!all_said(reading).contains("not part of the logs"));
   }
 }
 
@@ -166,9 +166,7 @@ TEST_CASE("a title and a footer in any language leave a pasted table as it is") 
         reading_of("Hajautetut järjestelmät\n\n" + form.text + "\nKuka voi voittaa vaalin?\n");
     INFO(form.name, ": ", all_said(reading));
     EXPECT(table_or_refusal(reading) == form.table);
-    if (reading)
-      EXPECT((all_said(reading).find("Hajautetut") != std::string::npos &&
-              all_said(reading).find("Kuka") != std::string::npos));
+    if (reading) EXPECT((all_said(reading).contains("Hajautetut") && all_said(reading).contains("Kuka")));
   }
 }
 
@@ -201,9 +199,8 @@ std::vector<std::size_t> term_offsets(const PastedForm& form) {
     Table table = *changed;
     std::size_t count = 0;
     for (Row& row : table.rows) {
-      count += static_cast<std::size_t>(std::count(row.log.begin(), row.log.end(), raft::Term(9)));
-      std::replace(row.log.begin(), row.log.end(), raft::Term(9),
-                   raft::Term(static_cast<std::uint64_t>(text[at] - '0')));
+      count += static_cast<std::size_t>(std::ranges::count(row.log, raft::Term(9)));
+      std::ranges::replace(row.log, raft::Term(9), raft::Term(static_cast<std::uint64_t>(text[at] - '0')));
     }
     if (count == 1 && to_text(table) == form.table) offsets.push_back(at);
   }
@@ -215,20 +212,20 @@ std::string newly_said(const Reading& reading, const Reading& original) {
   std::string said;
   const std::string before = all_said(original);
   for (const TextPart& part : reading.ignored) {
-    if (before.find(describe(part)) == std::string::npos) said += part.text + '\n';
+    if (!before.contains(describe(part))) said += part.text + '\n';
   }
   for (const std::string& sentence : reading.assumptions) {
-    if (before.find(sentence) == std::string::npos) said += sentence + '\n';
+    if (!before.contains(sentence)) said += sentence + '\n';
   }
   return said;
 }
 
-bool is_aligned(const PastedForm& form) { return form.name.find("aligned") != std::string::npos; }
+bool is_aligned(const PastedForm& form) { return form.name.contains("aligned"); }
 
 // Before words, these signs begin a remark. "#1" at the start of a line is a name.
 bool begins_comment(const std::string& sign, const std::string& text, std::size_t at) {
   const std::string rest = text.substr(at, text.find('\n', at) - at);
-  return std::string(" # % // → <- = ✓ ✗ ❌ ").find(' ' + sign + ' ') != std::string::npos &&
+  return std::string(" # % // → <- = ✓ ✗ ❌ ").contains(' ' + sign + ' ') &&
          (rest.find_first_of("abcdefghijklmnopqrstuvwxyzS") != std::string::npos ||
           (sign == "#" && (at == 0 || text[at - 1] == '\n')));
 }
@@ -262,10 +259,9 @@ TEST_CASE("a stray sign in a log is refused, or is reported and leaves the table
                 !newly_said(*reading, *original).empty()));
         continue;
       }
-      EXPECT(newly_said(*reading, *original).find(sign) != std::string::npos);
+      EXPECT(newly_said(*reading, *original).contains(sign));
       // The sign may change the table in place of a term, or if it shifts a column or ends a list early.
-      const bool breaks_list =
-          sign.find_first_of("[]{}") != std::string::npos && form.text.find('[') != std::string::npos;
+      const bool breaks_list = sign.find_first_of("[]{}") != std::string::npos && form.text.contains('[');
       if (way > 0 && !is_aligned(form) && !breaks_list) EXPECT(to_text(reading->table) == form.table);
     }
   }

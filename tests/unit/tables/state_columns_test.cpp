@@ -44,7 +44,7 @@ class StateTableWriter {
       for (const std::string& cell : column) width = std::max(width, cell.size());
       for (std::size_t at = 0; at < lines.size(); ++at) {
         std::string cell = column[at];
-        if (separator_[0] == ',' && cell.find(',') != std::string::npos) cell = base::text('"', cell, '"');
+        if (separator_[0] == ',' && cell.contains(',')) cell = base::text('"', cell, '"');
         if (separator_ == "  ") cell.insert(pads_left ? 0 : cell.size(), width - cell.size(), ' ');
         if (separator_ == " " && cell.empty()) continue;
         lines[at] += cell + (is_markdown || &column != &columns_.back() ? separator_ : "");

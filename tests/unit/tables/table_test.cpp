@@ -98,7 +98,7 @@ TEST_CASE("what is not a table is refused with its row") {
            {"1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1", "at most 30 entries, got 31"},
            {std::string(1 << 20, '1'), "expected at most 65536 bytes"}}) {
     const std::string got = read_back(text);
-    EXPECT_MESSAGE(got.find(expected) != std::string::npos, got);
+    EXPECT_MESSAGE(got.contains(expected), got);
   }
 }
 
@@ -149,13 +149,13 @@ TEST_CASE("without a no-op entry the logs stay, no bug is told, and a read gets 
   scenario.actions.push_back({{.kind = sim::Command::Kind::Read, .key = "x"}, 1'000'000});
   const std::string story =
       whole_story_of(*lab::parse_scenario("logs.json", lab::to_json(scenario, false)));
-  EXPECT_MESSAGE(story.find("BUG") == std::string::npos, story);
-  EXPECT_MESSAGE(story.find("read x (ReadIndex) returns 1.1") != std::string::npos, story);
+  EXPECT_MESSAGE(!story.contains("BUG"), story);
+  EXPECT_MESSAGE(story.contains("read x (ReadIndex) returns 1.1"), story);
   lab::Scenario earlier = scenario;
   sim::use_dialect(sim::BaseDialect::Etcd, earlier.cluster);
   earlier.cluster.no_op_entry = false;
   earlier.cluster.allowed_fixes = sim::Fixes::all().without("no_op_on_demand");
-  EXPECT(whole_story_of(earlier).find("reads wait until a write commits") != std::string::npos);
+  EXPECT(whole_story_of(earlier).contains("reads wait until a write commits"));
   sim::World world = *sim::World::create(scenario.cluster);
   world.run_until(1'000'000);
   REQUIRE(world.leader() != raft::kNone);

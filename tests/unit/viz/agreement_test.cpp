@@ -18,7 +18,7 @@ namespace {
 
 constexpr int kMoments = 10;
 
-bool says(const std::string& words, std::string_view what) { return words.find(what) != std::string::npos; }
+bool says(const std::string& words, std::string_view what) { return words.contains(what); }
 
 // All texts about one member, and those about the whole cluster.
 struct Said {
@@ -68,8 +68,7 @@ void hold_overview_together(Screen& screen) {
 }
 
 void hold_entries_together(const Frame& frame) {
-  const bool sound = std::all_of(frame.properties.begin(), frame.properties.end(),
-                                 [](const PropertyView& property) { return property.holds; });
+  const bool sound = std::ranges::all_of(frame.properties, &PropertyView::holds);
   for (const MemberView& member : frame.members) {
     for (const EntryView& entry : member.entries) {
       for (const MemberView& other : frame.members) {

@@ -71,7 +71,7 @@ TEST_SUITE("auto speed") {
                world.member(id).status().soft_state.role == raft::Role::Candidate;
       };
       const std::vector<raft::NodeId> ids = world.members();
-      EXPECT(player.play_until([&] { return std::any_of(ids.begin(), ids.end(), campaigns); }) >= 1.7);
+      EXPECT(player.play_until([&] { return std::ranges::any_of(ids, campaigns); }) >= 1.7);
     }
   }
 

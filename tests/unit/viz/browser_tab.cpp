@@ -35,8 +35,7 @@ std::string with_query_parts(const std::string& address, const std::vector<std::
   std::string query;
   for (std::string part; std::getline(old, part, '&');) {
     const std::string name = part.substr(0, part.find('='));
-    if (!part.empty() && std::find(removed.begin(), removed.end(), name) == removed.end())
-      query += '&' + part;
+    if (!part.empty() && !std::ranges::contains(removed, name)) query += '&' + part;
   }
   if (!added.empty()) query += '&' + added;
   return (query.empty() ? "" : '?' + query.substr(1)) + parts.fragment;
@@ -97,7 +96,7 @@ void BrowserTab::follow() {
   const Entry entry = here();
   const bool has_met = !storage_["met"].empty();
   const std::size_t place = std::strtoul(entry.session.c_str(), nullptr, 10);
-  const bool has_sessions = std::any_of(storage_.begin(), storage_.end(), [](const auto& stored) {
+  const bool has_sessions = std::ranges::any_of(storage_, [](const auto& stored) {
     return stored.first.starts_with("session ") && !stored.second.empty();
   });
   std::optional<std::size_t> session;
@@ -258,8 +257,7 @@ Host BrowserTab::make_host() {
   Host host;
   host.share = [this](const std::string& link) {
     shared_link = link;
-    if (link.find("#h=") == std::string::npos && (view() == "watch" || view() == "compare"))
-      here().address = link;
+    if (!link.contains("#h=") && (view() == "watch" || view() == "compare")) here().address = link;
   };
   host.save = [this](const std::string& name, const std::string& text) {
     saved_file = {name, text};

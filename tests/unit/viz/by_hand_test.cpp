@@ -328,7 +328,7 @@ TEST_SUITE("by hand") {
       lecturer.at_server(0, "propose");
       lecturer.at_client_message("request", 0, "deliver");
       // The delayed message does not hide the new one.
-      EXPECT(lecturer.sentence_in(lecturer.stack(0, 1)).find("delayed") == std::string::npos);
+      EXPECT(!lecturer.sentence_in(lecturer.stack(0, 1)).contains("delayed"));
       lecturer.deliver(0, 1);
       lecturer.deliver(0, 1);
       EXPECT(lecturer.log_of(1) == "x=1 x=2");
@@ -453,7 +453,7 @@ TEST_SUITE("by hand") {
       lecturer.push("deliver_next");
       if (is_sent_first) lecturer.at_server(1, "isolate");
       const std::vector<MessageView>& messages = lecturer.frame().messages;
-      const auto entry = std::find_if(messages.begin(), messages.end(), [&](const MessageView& view) {
+      const auto entry = std::ranges::find_if(messages, [&](const MessageView& view) {
         return view.message.to == lecturer.ids[1] && !view.message.entries.empty();
       });
       REQUIRE(entry != messages.end());

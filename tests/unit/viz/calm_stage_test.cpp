@@ -109,8 +109,7 @@ void expect_harm_shown(CalmScreen& screen) {
       return one.harm.note == harm.note && screen.has("harm." + std::to_string(one.id.value()));
     };
     if (!harm.note.empty())
-      EXPECT_MESSAGE(std::any_of(frame.members.begin(), frame.members.end(), shows_it), "S", id, ": ",
-                     harm.note);
+      EXPECT_MESSAGE(std::ranges::any_of(frame.members, shows_it), "S", id, ": ", harm.note);
     if (!harm.value.empty()) EXPECT_MESSAGE(screen.has("values." + id), "S", id, ": ", harm.value);
     if (!harm.lost.empty())
       EXPECT_MESSAGE((screen.has("lost." + id) ||
@@ -326,7 +325,7 @@ TEST_SUITE("calm stage") {
         screen.open(calm_scenario(servers, ""), arrangement, 21'000);
         REQUIRE(screen.has("votes.1"));
         const Rect tally = screen.region("votes.1");
-        EXPECT((screen.words_in("votes.1").find("S2") != std::string::npos) == (servers == 6));
+        EXPECT((screen.words_in("votes.1").contains("S2")) == (servers == 6));
         if (servers > 6) EXPECT(tally.w * tally.h < 5000);
       }
     }
@@ -510,9 +509,7 @@ TEST_SUITE("calm stage") {
       };
       REQUIRE(arrival_us() > 0);
       screen.come_to_rest();
-      const raft::NodeId to = std::find_if(screen.frame().messages.begin(), screen.frame().messages.end(),
-                                           [&](const MessageView& one) { return one.id == id; })
-                                  ->message.to;
+      const raft::NodeId to = std::ranges::find(screen.frame().messages, id, &MessageView::id)->message.to;
       const Vec2 label = screen.region(base::text("message.", id)).center();
       EXPECT(length(screen.region(offer).center() - label) < 200);
       screen.move(label);

@@ -37,7 +37,7 @@ struct CellScreen : Screen {
     };
     const auto has_lost = [&] {
       const lab::Records<lab::LogChange>& all = timeline().history().log_changes;
-      return std::any_of(all.begin(), all.end(), is_it);
+      return std::ranges::any_of(all, is_it);
     };
     for (int step = 0; !has_lost(); ++step) {
       REQUIRE(step < 5000);
@@ -72,7 +72,7 @@ TEST_SUITE("cells") {
     EXPECT(screen.words_in("log.1.43").ends_with("\nterm 1\n"));
     EXPECT((screen.has("log.5.1") && screen.has("log.5.3")));
     for (const char* words : {"index 1\n2\n3\n", "index 41\n42\n43\n"})
-      EXPECT_MESSAGE(screen.words_in("stage").find(words) != std::string::npos, std::string(words));
+      EXPECT_MESSAGE(screen.words_in("stage").contains(words), std::string(words));
   }
 
   TEST_CASE("type that is fitted to no room still has a size") {
@@ -102,7 +102,7 @@ TEST_SUITE("cells") {
         screen.go_to_loss_at_s1();
         const Rect lost = screen.region("replaced.1.3");
         EXPECT(lost.center().x == doctest::Approx(screen.region("log.1.3").center().x));
-        EXPECT(screen.words_in("replaced.1.3").find("y=0") != std::string::npos);
+        EXPECT(screen.words_in("replaced.1.3").contains("y=0"));
         EXPECT(screen.words_in("lost.1") == "overwritten\n");
         EXPECT(distance_to(lost.center(), screen.region("lost.1")) < 1.5F * lost.w);
         for (const std::string& fault : text_faults(screen.written())) EXPECT(fault == "");
@@ -126,7 +126,7 @@ TEST_SUITE("cells") {
     EXPECT(screen.words_in("log.3.4") == "x=3\nterm 2\n");
     EXPECT(screen.words_in("log.3.5") == "y=0\nterm 2\n");
     EXPECT(screen.has("retry_sign"));
-    EXPECT(screen.read(Area::Stage).find("5: y=0, term 2, retry") != std::string::npos);
+    EXPECT(screen.read(Area::Stage).contains("5: y=0, term 2, retry"));
   }
 
   TEST_CASE("a retry that reaches an old leader is marked there, and not in the later term") {
@@ -143,8 +143,7 @@ TEST_SUITE("cells") {
     const Frame frame = build_frame(screen.timeline());
     const auto first_attempt_at = [&](std::size_t i) {
       const std::vector<EntryView>& log = frame.members[i].entries;
-      const auto found =
-          std::find_if(log.begin(), log.end(), [](const EntryView& one) { return one.text == "y=2"; });
+      const auto found = std::ranges::find(log, "y=2", &EntryView::text);
       REQUIRE(found != log.end());
       return *found;
     };
@@ -161,8 +160,7 @@ TEST_SUITE("cells") {
       timeline.seek_time(timeline.scenario().end_us());
       const Frame frame = build_frame(timeline);
       const std::vector<EntryView>& log = current_leader(frame)->entries;
-      const auto retry =
-          std::find_if(log.begin(), log.end(), [](const EntryView& one) { return one.is_retry; });
+      const auto retry = std::ranges::find_if(log, &EntryView::is_retry);
       REQUIRE(retry != log.end());
       EXPECT(
           std::any_of(log.begin(), retry, [&](const EntryView& one) { return one.text == retry->text; }));

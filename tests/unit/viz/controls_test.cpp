@@ -38,7 +38,7 @@ TEST_SUITE("controls") {
     for (const Control& control : controls()) {
       for (const std::string key : {control.key, control.other_key}) {
         if (key.rfind("Ctrl + ", 0) != 0) continue;
-        EXPECT_MESSAGE(std::string("NPQTW").find(key.back()) == std::string::npos, key);
+        EXPECT_MESSAGE(!std::string("NPQTW").contains(key.back()), key);
       }
     }
   }
@@ -53,9 +53,9 @@ TEST_SUITE("controls") {
     for (const Control& control : controls()) {
       std::string key = control.key;
       if (const std::size_t plus = key.rfind("+ "); key.rfind("Shift", 0) == 0) key.erase(0, plus + 2);
-      if (!key.empty()) EXPECT_MESSAGE(told.find(" " + key + " ") != std::string::npos, control.name);
+      if (!key.empty()) EXPECT_MESSAGE(told.contains(" " + key + " "), control.name);
     }
-    EXPECT(told.find(" Raftarium " RAFTARIUM_VERSION " ") != std::string::npos);
+    EXPECT(told.contains(" Raftarium " RAFTARIUM_VERSION " "));
   }
 }
 

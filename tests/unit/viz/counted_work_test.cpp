@@ -9,9 +9,7 @@
 namespace raftarium::viz {
 namespace {
 
-bool card_has(Screen& screen, const std::string& words) {
-  return screen.read(Area::Card).find(words) != std::string::npos;
-}
+bool card_has(Screen& screen, const std::string& words) { return screen.read(Area::Card).contains(words); }
 
 std::string safe_index(std::uint32_t round, std::size_t sample = 0) {
   return classroom::exercise_for(*classroom::find_exercise("safe_entries"), "ada", round)
@@ -73,8 +71,8 @@ TEST_SUITE("counted work") {
     Screen screen({1280, 800}, device.host());
     device.open(screen, "?exercise=fastest_failover&set=fastest_failover&count=first", "ada");
     EXPECT(card_has(screen, "only your first answer counts"));
-    const auto wrong = std::find_if(own.answers.begin(), own.answers.end(),
-                                    [&](const classroom::Answer& one) { return !is_right(own, one); });
+    const auto wrong = std::ranges::find_if(
+        own.answers, [&](const classroom::Answer& one) { return !is_right(own, one); });
     screen.use(wrong->says);
     screen.use(own.samples.front().answer);
     EXPECT(card_has(screen, "earns no point"));

@@ -36,9 +36,9 @@ bool is_step_of(const Screen& student, const lab::Lesson& lesson) {
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     const std::string progress = std::to_string(i + 1) + " of " + std::to_string(lesson.steps.size());
     const std::vector<lab::LessonStep::Stop>& stops = lesson.steps[i].stops;
-    const bool is_titled = card["title"] == lesson.steps[i].title ||
-                           std::any_of(stops.begin(), stops.end(),
-                                       [&](const auto& stop) { return card["title"] == stop.title; });
+    const bool is_titled =
+        card["title"] == lesson.steps[i].title ||
+        std::ranges::any_of(stops, [&](const auto& stop) { return card["title"] == stop.title; });
     if (card["progress"] == progress && is_titled) return true;
   }
   return false;

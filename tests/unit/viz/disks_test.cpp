@@ -36,8 +36,8 @@ class DiskScreen : public Screen {
   }
   bool says(const std::string& region, const std::string& text) {
     std::string words = words_in(region);
-    std::replace(words.begin(), words.end(), '\n', ' ');
-    return words.find(text) != std::string::npos;
+    std::ranges::replace(words, '\n', ' ');
+    return words.contains(text);
   }
   const storage::MemoryDisk& disk(std::uint64_t id) {
     return *app().workbench().timeline().world().disk(raft::NodeId(id));
@@ -281,14 +281,12 @@ TEST_SUITE("disks on the stage") {
     screen.app().workbench().selection().guide.mode = Guidance::Mode::Lesson;
     screen.go_to(1070);
     const std::vector<NotedText> all = screen.written();
-    const auto memory = std::find_if(all.begin(), all.end(),
-                                     [](const NotedText& one) { return one.text == "memory is empty"; });
+    const auto memory = std::ranges::find(all, "memory is empty", &NotedText::text);
     REQUIRE(memory != all.end());
     const Rect strip = screen.region("disk.strip.3");
     const Rect between{strip.x, memory->at.y + 8, strip.w, strip.y - memory->at.y - 8};
-    EXPECT(std::any_of(all.begin(), all.end(), [&](const NotedText& one) {
-      return one.text == "index 1" && between.contains(one.at);
-    }));
+    EXPECT(std::ranges::any_of(
+        all, [&](const NotedText& one) { return one.text == "index 1" && between.contains(one.at); }));
   }
 
   TEST_CASE("the story leaves out the padding of a long value") {
@@ -308,8 +306,8 @@ TEST_SUITE("disks on the stage") {
         screen.go_to(500);
         const auto strips = [&] {
           const std::vector<std::string> all = screen.regions();
-          return std::count_if(all.begin(), all.end(),
-                               [](const std::string& name) { return name.starts_with("disk.strip."); });
+          return std::ranges::count_if(
+              all, [](const std::string& name) { return name.starts_with("disk.strip."); });
         };
         EXPECT(strips() == 0);
         screen.click("stage.disks");
@@ -338,9 +336,7 @@ TEST_SUITE("disks on the stage") {
         return view.message.type == raft::MessageType::MsgSnap;
       };
       screen.go_to(2000);
-      for (int step = 0; step < 40 && std::none_of(screen.frame().messages.begin(),
-                                                   screen.frame().messages.end(), is_snapshot);
-           ++step)
+      for (int step = 0; step < 40 && std::ranges::none_of(screen.frame().messages, is_snapshot); ++step)
         screen.click("transport.step");
       screen.draw(6, Screen::kLongPictureS);
       EXPECT(screen.says("waiting.1.3", "snapshot: k0=5  x=6"));

@@ -68,7 +68,7 @@ struct Laboratory {
     screen.draw();
   }
   bool says(const std::string& region, const std::string& words) {
-    return screen.words_in(region).find(words) != std::string::npos;
+    return screen.words_in(region).contains(words);
   }
   std::string setting(const char* name) const { return lab::setting_text(*screen.frame().cluster, name); }
   std::string file_of(Steering command) {
@@ -318,8 +318,8 @@ void expect_same_in_files(Laboratory& user, Laboratory& other, std::map<std::str
   seen["videos"] += user.files.video.empty() ? 0 : 1;
   const lab::Scenario script = shown.script();
   const auto has_place = [](const auto& one) { return one.follows.has_value(); };
-  seen["placed actions"] += std::any_of(script.actions.begin(), script.actions.end(), has_place) ? 1 : 0;
-  seen["placed moments"] += std::any_of(script.moments.begin(), script.moments.end(), has_place) ? 1 : 0;
+  seen["placed actions"] += std::ranges::any_of(script.actions, has_place) ? 1 : 0;
+  seen["placed moments"] += std::ranges::any_of(script.moments, has_place) ? 1 : 0;
 
   INFO(user.files.scenario);
   other.open_file(user.files.scenario);
@@ -384,9 +384,9 @@ TEST_SUITE("document") {
     EXPECT(user.screen.frame().digest == in_a);
     EXPECT(user.timeline().world().leader() == raft::NodeId(1));
     user.steer(cmd::ChangeSettings{"latency_min=90ms"});
-    EXPECT(user.screen.app().notice().find("\"crash S5\" keeps its time, but the run has changed: "
-                                           "it used to come right after a message from S1 to S3") !=
-           std::string::npos);
+    EXPECT(
+        user.screen.app().notice().contains("\"crash S5\" keeps its time, but the run has changed: "
+                                            "it used to come right after a message from S1 to S3"));
   }
 
   TEST_CASE("cards and actions of one instant replay in the order in which they were made") {
@@ -404,9 +404,9 @@ TEST_SUITE("document") {
         for (int card = 0; card < 2; ++card) {
           user.steer(cmd::ToMoment{Direction::Forward});
           const auto& members = user.screen.frame().members;
-          counts += std::to_string(std::count_if(members.begin(), members.end(), [](const MemberView& one) {
-            return one.process == Process::Crashed;
-          }));
+          counts += std::to_string(std::ranges::count(
+
+              members, Process::Crashed, &MemberView::process));
         }
         return counts;
       };
@@ -423,7 +423,7 @@ TEST_SUITE("document") {
     user.screen.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     user.screen.play_until(1'500'000);
     EXPECT(user.screen.frame().members[0].process == Process::Running);
-    EXPECT(user.store["session 1"].find("\"crash\"") == std::string::npos);
+    EXPECT(!user.store["session 1"].contains("\"crash\""));
     EXPECT(user.address == "?scenario=first_election");
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Shift, true);
     user.screen.key(ImGuiKey_Z, ImGuiMod_Ctrl);
@@ -539,8 +539,8 @@ TEST_SUITE("document") {
     Laboratory user("?scenario=new_cluster&paused");
     user.steer(cmd::ShowCounterexample{raft::Bug::OldTermCommits});
     std::string harm = user.screen.words_in("b.harm.5");
-    std::replace(harm.begin(), harm.end(), '\n', ' ');
-    EXPECT_MESSAGE(harm.find("lacked a committed") != harm.npos, harm);
+    std::ranges::replace(harm, '\n', ' ');
+    EXPECT_MESSAGE(harm.contains("lacked a committed"), harm);
     EXPECT_FALSE(user.says("b.stage", "will be overwritten"));
     EXPECT(user.screen.words_in("safety") == "A safe\n");
   }

@@ -30,8 +30,8 @@ struct NewUser : Screen {
   }
   std::size_t times_written(const std::string& words) {
     const std::vector<NotedText> all = written();
-    return static_cast<std::size_t>(std::count_if(
-        all.begin(), all.end(), [&](const NotedText& text) { return text.text.starts_with(words); }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(all, [&](const NotedText& text) { return text.text.starts_with(words); }));
   }
 };
 
@@ -51,8 +51,7 @@ TEST_SUITE("everyday") {
     user.menu(follower, {"ask", "client.read_local"});
     user.wait(100'000);
     const std::vector<RequestView>& requests = user.frame().requests;
-    const auto read =
-        std::find_if(requests.begin(), requests.end(), [](const RequestView& one) { return one.read; });
+    const auto read = std::ranges::find_if(requests, &RequestView::read);
     REQUIRE(read != requests.end());
     EXPECT(read->stale);
   }
@@ -83,7 +82,7 @@ TEST_SUITE("everyday") {
     const std::uint64_t before = user.frame().digest;
     user.menu("1", {"disk.snapshot"});
     EXPECT(user.frame().digest != before);
-    EXPECT(user.frame().story.back().what.find("snapshot") != std::string::npos);
+    EXPECT(user.frame().story.back().what.contains("snapshot"));
     user.menu("1", {"disk"});
     const auto rare = {"menu.disk.fail_sync", "menu.disk.damage_at", "menu.disk.flaky",
                        "menu.disk.once.read", "menu.disk.chance.bit_flip"};
@@ -124,10 +123,10 @@ TEST_SUITE("everyday") {
       user.draw(2);
       return user.app().notice();
     };
-    EXPECT(notice_of(cmd::Share{}).find("only") == std::string::npos);
+    EXPECT(!notice_of(cmd::Share{}).contains("only"));
     for (const char* word : {"session", "markdown", "svg"})
-      EXPECT(notice_of(cmd::Export{word}).find("only this branch of 3") != std::string::npos);
-    EXPECT(notice_of(cmd::Export{"branches"}).find("only") == std::string::npos);
+      EXPECT(notice_of(cmd::Export{word}).contains("only this branch of 3"));
+    EXPECT(!notice_of(cmd::Export{"branches"}).contains("only"));
     REQUIRE(user.app().open("split_brain").ok());
     REQUIRE(user.app().open_text("all.branches.json", file).ok());
     user.draw(2);

@@ -28,7 +28,7 @@ class LessonReader : public Screen {
   void look_at(const std::string& title, const std::function<void()>& look) {
     for (bool has_seen = false; !has_seen;) {
       take_step(*this, [&] {
-        if (has_seen || view("card").find("\"title\":\"" + title + "\"") == std::string::npos) return;
+        if (has_seen || !view("card").contains("\"title\":\"" + title + "\"")) return;
         has_seen = true;
         look();
       });
@@ -36,8 +36,8 @@ class LessonReader : public Screen {
   }
   bool says(const std::string& region, const std::string& words) {
     std::string all = words_in(region);
-    std::replace(all.begin(), all.end(), '\n', ' ');
-    return all.find(words) != std::string::npos;
+    std::ranges::replace(all, '\n', ' ');
+    return all.contains(words);
   }
 };
 
@@ -59,7 +59,7 @@ TEST_SUITE("evidence") {
       CAPTURE(size.x);
       LessonReader student("first_steps", size);
       student.look_at("The write is committed", [&] {
-        EXPECT(student.read(Area::Card).find("The number on an entry is its term.") != std::string::npos);
+        EXPECT(student.read(Area::Card).contains("The number on an entry is its term."));
       });
       student.look_at("x = 2 is overwritten", [&] {
         EXPECT(student.has("copies.1"));
@@ -90,7 +90,7 @@ TEST_SUITE("evidence") {
             if (place.term != applied) continue;
             ++linked;
             const std::string rest = words.substr(place.at, words.find('.', place.at) - place.at);
-            EXPECT_MESSAGE(rest.find(" rule") == std::string::npos, lesson.name, ": ", rest);
+            EXPECT_MESSAGE(!rest.contains(" rule"), lesson.name, ": ", rest);
           }
         }
       }
@@ -115,11 +115,11 @@ TEST_SUITE("evidence") {
       CAPTURE(name);
       LessonReader student(name, {1280, 800});
       const Vec2 place = student.region("transport.play").center();
-      while (student.view("card").find("Next lesson") == std::string::npos)
+      while (!student.view("card").contains("Next lesson"))
         take_step(student, [&] { EXPECT(student.region("transport.play").center() == place); });
       if (name != std::string("why_each_rule")) continue;
       EXPECT(student.words_in("card.leave") == "Done\n");
-      EXPECT(student.read(Area::Card).find("Press Done") != std::string::npos);
+      EXPECT(student.read(Area::Card).contains("Press Done"));
       student.click("card.leave");
       EXPECT(student.frame().cluster->changed_rules == nullptr);
       EXPECT(student.frame().branches.size() == 1);
@@ -187,8 +187,8 @@ TEST_SUITE("evidence") {
       screen.app().seek(time_us);
       const std::vector<NotedText> texts = screen.written();
       const std::string words = screen.has(row) ? screen.words_in(row, texts) : "";
-      EXPECT(words.find("nobody") == std::string::npos);
-      has_waited = words.find("1 of 5 replied") != std::string::npos;
+      EXPECT(!words.contains("nobody"));
+      has_waited = words.contains("1 of 5 replied");
     }
     EXPECT(has_waited);
   }

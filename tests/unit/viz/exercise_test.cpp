@@ -46,7 +46,7 @@ struct Student : Screen {
     key(ImGuiKey_I);
     const auto term = [&] { return find_member(frame(), raft::NodeId(other))->status.hard_state.term; };
     std::string goals = words_in("panel.card");
-    std::replace(goals.begin(), goals.end(), '\n', ' ');
+    std::ranges::replace(goals, '\n', ' ');
     const raft::Term wanted(std::stoull(goals.substr(goals.find("term ", goals.find("reached")) + 5)));
     app().set_playing(true);
     for (int i = 0; i < 20'000 && term() < wanted; ++i) draw(1, 0.05);
@@ -154,8 +154,7 @@ TEST_SUITE("exercises on the screen") {
       student.draw(3);
       EXPECT(student.has("tab.logs") == (exercise.kind() != classroom::ExerciseKind::Predict));
       // The ring has only the ends of the logs.
-      if (!student.frame().cluster->logs.empty())
-        EXPECT(student.words_in("panel.dock").find("S1\n") != std::string::npos);
+      if (!student.frame().cluster->logs.empty()) EXPECT(student.words_in("panel.dock").contains("S1\n"));
       for (int i = 0; i < 5 && student.has("card.more"); ++i) student.click("card.more");
       // Above the field for a rule, each tap brings only a line.
       if (!exercise.repair.empty()) student.wheel(-1'000);
@@ -181,7 +180,7 @@ TEST_SUITE("exercises on the screen") {
     student.click("transport.play");
     student.draw(3);
     EXPECT(student.frame().time_us == 0);
-    EXPECT(student.view("notice").find(text::kSolveFirst) != std::string::npos);
+    EXPECT(student.view("notice").contains(text::kSolveFirst));
   }
 
   TEST_CASE("a violation that gives the answer away is shown only after the answer") {
@@ -196,11 +195,11 @@ TEST_SUITE("exercises on the screen") {
     student.play_on();
     const auto told = [&] {
       const Frame& frame = student.frame();
-      const auto is_it = [](const std::string& text) { return text.find("durability") != text.npos; };
-      return std::count_if(frame.broken.begin(), frame.broken.end(),
-                           [&](const ViolationView& one) { return is_it(one.property); }) +
-             std::count_if(frame.story.begin(), frame.story.end(),
-                           [&](const lab::StoryLine& line) { return is_it(line.what); });
+      const auto is_it = [](const std::string& text) { return text.contains("durability"); };
+      return std::ranges::count_if(frame.broken,
+                                   [&](const ViolationView& one) { return is_it(one.property); }) +
+             std::ranges::count_if(frame.story,
+                                   [&](const lab::StoryLine& line) { return is_it(line.what); });
     };
     EXPECT_FALSE(student.frame().broken.empty());  // the loss that it causes may already be visible
     EXPECT(told() == 0);
@@ -220,7 +219,7 @@ TEST_SUITE("exercises on the screen") {
     ada.draw(20, 0.05);
     ada.click("card.choice.1");
     ada.wait();
-    const auto attempts = [&] { return kept["record of "].find("\"attempts\": 2") != std::string::npos; };
+    const auto attempts = [&] { return kept["record of "].contains("\"attempts\": 2"); };
     CAPTURE(kept["record of "]);
     EXPECT(attempts());
   }
@@ -249,7 +248,7 @@ TEST_SUITE("exercises on the screen") {
     // Forbidden acts are refused with a message.
     ada.key(ImGuiKey_1);
     ada.key(ImGuiKey_C);
-    EXPECT(ada.view("notice").find("is not allowed in this exercise") != std::string::npos);
+    EXPECT(ada.view("notice").contains("is not allowed in this exercise"));
     ada.solve_returning_server();
     ada.click("card.hint");  // "Submit"
     REQUIRE(ada.has("hand_in.file"));
@@ -284,7 +283,7 @@ TEST_SUITE("exercises on the screen") {
       EXPECT(ada.frame().digest == digest);
       REQUIRE(ada.has("card.text"));
       ada.key(ImGuiKey_C);
-      EXPECT(ada.view("notice").find("is not allowed in this exercise") != std::string::npos);
+      EXPECT(ada.view("notice").contains("is not allowed in this exercise"));
     }
     kept["student"] = "bob@example.org";
     Student bob(kept);
@@ -298,7 +297,7 @@ TEST_SUITE("exercises on the screen") {
       EXPECT(ada.solved());
       EXPECT(ada.words_in("card.hint") == "Submit …\n");
       CAPTURE(kept["record of ada@example.org"]);
-      EXPECT(kept["record of ada@example.org"].find("\"attempts\": " + attempts) != std::string::npos);
+      EXPECT(kept["record of ada@example.org"].contains("\"attempts\": " + attempts));
     };
     {
       Student ada(kept);
@@ -401,7 +400,7 @@ TEST_SUITE("exercises on the screen") {
       CAPTURE(task);
       std::string unbroken = task;
       std::erase(unbroken, '\n');
-      EXPECT(unbroken.find("2 actions are") != std::string::npos);
+      EXPECT(unbroken.contains("2 actions are"));
       ada.solve_returning_server();
       ada.click("card.back");
       EXPECT_FALSE(ada.solved());
@@ -498,7 +497,7 @@ TEST_SUITE("exercises on the screen") {
     for (int i = 0; i < 2; ++i) {
       ada.app().set_playing(true);
       ada.wait();
-      EXPECT(ada.view("notice").find("ends here") != std::string::npos);
+      EXPECT(ada.view("notice").contains("ends here"));
       ada.draw(10, 1);
       EXPECT(ada.view("notice").empty());
     }
@@ -534,9 +533,8 @@ TEST_SUITE("exercises on the screen") {
       ada.key(ImGuiKey_I);
     }
     const auto sessions = [&] {
-      return std::count_if(kept.begin(), kept.end(), [](const auto& one) {
-        return one.first.rfind("session ", 0) == 0 && !one.second.empty();
-      });
+      return std::ranges::count_if(
+          kept, [](const auto& one) { return one.first.rfind("session ", 0) == 0 && !one.second.empty(); });
     };
     REQUIRE(sessions() == 2);
     REQUIRE(ada.app().resume(1));
@@ -554,7 +552,7 @@ TEST_SUITE("exercises on the screen") {
       student.draw(3);
       return student.view("notice");
     };
-    EXPECT(ticks().find("you have not attempted an exercise") != std::string::npos);
+    EXPECT(ticks().contains("you have not attempted an exercise"));
     {
       Student ada(kept);
       REQUIRE(ada.app().open_exercise("votes_in_figure_7").ok());
@@ -562,9 +560,9 @@ TEST_SUITE("exercises on the screen") {
       ada.click("card.choice.0");
       ada.wait();
     }
-    EXPECT(ticks().find("exercises_of_ada_example_org.json") != std::string::npos);
+    EXPECT(ticks().contains("exercises_of_ada_example_org.json"));
     kept["student"] = "ben@example.org";
-    EXPECT(ticks().find("you have not attempted an exercise") != std::string::npos);
+    EXPECT(ticks().contains("you have not attempted an exercise"));
   }
 
   TEST_CASE("a second question asks why, and the hand-in keeps the first answers") {
@@ -595,12 +593,12 @@ TEST_SUITE("exercises on the screen") {
       ben.resize(size);
       REQUIRE(ben.app().open_link("?exercise=longest_log&set=longest_log&id=your+Canvas+login").ok());
       ben.draw(3);
-      EXPECT(ben.view("notice").find("not a submission") != std::string::npos);
+      EXPECT(ben.view("notice").contains("not a submission"));
       EXPECT(ben.words_in("card.whose") == "soneill\n");
       ben.click("card.other");
       ben.draw(3);
       EXPECT(kept["student"].empty());
-      EXPECT(ben.words_in("hand_in").find("your Canvas login") != std::string::npos);
+      EXPECT(ben.words_in("hand_in").contains("your Canvas login"));
       ben.type("bokri");
       ben.click("hand_in.me");
       ben.draw(3);
@@ -643,7 +641,7 @@ TEST_SUITE("exercises on the screen") {
     REQUIRE(ada.app().open_text("ada.json", handed_in).ok());
     ada.draw(3);
     EXPECT(ada.words_in("card.choice.0") == then.title + "\n");
-    EXPECT(ada.words_in("card.verdict").find("Right.") != std::string::npos);
+    EXPECT(ada.words_in("card.verdict").contains("Right."));
   }
 
   TEST_CASE("a question about this moment, its answer, and what the engine saw") {

@@ -247,12 +247,12 @@ TEST_SUITE("first sight") {
         const std::optional<Card>& card = visitor.app().workbench().chrome().card;
         const auto [harm, cure] = endings.at(mechanism.control);
         double seconds = visitor.seconds_until([&] { return card->harms; });
-        EXPECT(card->title.find(harm) != std::string::npos);
+        EXPECT(card->title.contains(harm));
         EXPECT(card->verdict.starts_with("First, without"));
         for (const std::string& fault : text_faults(visitor.written()))
           EXPECT_MESSAGE(fault.empty(), fault);
         seconds += visitor.seconds_until([&] { return card->finishes; });
-        EXPECT(card->title.find(cure) != std::string::npos);
+        EXPECT(card->title.contains(cure));
         EXPECT(visitor.sentence_in("answer.question") == std::string(mechanism.question) + ' ');
         EXPECT((seconds > 15 && seconds < 36));
         if (std::getenv("RAFTARIUM_TRACE") != nullptr) MESSAGE(seconds);

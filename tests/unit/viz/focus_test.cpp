@@ -55,7 +55,7 @@ struct WatchedRun {
   // Returns the real seconds that it takes.
   double play_until(const std::string& words) {
     int frames = 0;
-    for (; captions.empty() || captions.back().find(words) == std::string::npos; ++frames) {
+    for (; captions.empty() || !captions.back().contains(words); ++frames) {
       REQUIRE_MESSAGE(frames < 30 * 60, "no caption says ", words, "; the last one: ", captions.back());
       draw();
     }

@@ -100,7 +100,7 @@ TEST_SUITE("frame sources") {
     expect_navigable(source);
     const base::Status acted = source.act(crash_of_first());
     REQUIRE_FALSE(acted.ok());
-    EXPECT(acted.error().message.find("--check") != std::string::npos);
+    EXPECT(acted.error().message.contains("--check"));
   }
 
   TEST_CASE("an incident seeks and steps, and says how to act") {
@@ -108,7 +108,7 @@ TEST_SUITE("frame sources") {
     expect_navigable(source);
     const base::Status acted = source.act(crash_of_first());
     REQUIRE_FALSE(acted.ok());
-    EXPECT(acted.error().message.find("Reproduce") != std::string::npos);
+    EXPECT(acted.error().message.contains("Reproduce"));
   }
 
   TEST_CASE("the stage shows an incident's partition and what is unknown, each with its log line") {
@@ -119,13 +119,13 @@ TEST_SUITE("frame sources") {
     for (int i = 0; i < 10 && !screen.has("incident.server.b.leads"); ++i) screen.key(ImGuiKey_RightArrow);
     REQUIRE(screen.has("incident.server.b.leads"));
     EXPECT(screen.has("cut.0"));
-    EXPECT(screen.words_in("incident.cut").find("a is cut off") != std::string::npos);
+    EXPECT(screen.words_in("incident.cut").contains("a is cut off"));
     EXPECT(screen.words_in("incident.log.c") == "log unknown\n");
     EXPECT_FALSE(screen.has("client"));
     screen.click("incident.link.c.a");
-    EXPECT(screen.words_in("incident.line").find("peer_down peer=a") != std::string::npos);
+    EXPECT(screen.words_in("incident.line").contains("peer_down peer=a"));
     screen.use("b leads in term 2.");
-    EXPECT(screen.words_in("incident.line").find("leader") != std::string::npos);
+    EXPECT(screen.words_in("incident.line").contains("leader"));
   }
 
   TEST_CASE("a recording has the laboratory's panels and keys, and refuses what it cannot do") {
@@ -141,7 +141,7 @@ TEST_SUITE("frame sources") {
     EXPECT(screen.words_in("time") == at_finding);
     screen.click("member.3");
     screen.key(ImGuiKey_C);
-    EXPECT(screen.view("notice").find("--check") != std::string::npos);
+    EXPECT(screen.view("notice").contains("--check"));
     screen.key(ImGuiKey_G);
     EXPECT(screen.view("notice") == kOnlyInTheLaboratory);
     screen.click("watch.close");

@@ -47,7 +47,7 @@ class FreePlayer : public Screen {
     return kNeverS;
   }
   double seconds_until_caption(const std::string& words, double most_s = 30) {
-    return seconds_until([&] { return caption().find(words) != std::string::npos; }, most_s);
+    return seconds_until([&] { return caption().contains(words); }, most_s);
   }
   void expect_caption(const std::string& words, double most_s = 30) {
     REQUIRE_MESSAGE(seconds_until_caption(words, most_s) <= most_s, "no caption says \"", words,

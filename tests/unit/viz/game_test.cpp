@@ -33,8 +33,8 @@ struct GamePlayer {
   void choose(const classroom::DecisionPoint& point, const sim::Choice& choice) {
     for (const classroom::Prompt& prompt : point.prompts) {
       if (!classroom::applies(point, prompt, choice)) continue;
-      const auto option = std::find_if(prompt.options.begin(), prompt.options.end(),
-                                       [&](const auto& one) { return one.value == choice.*prompt.field; });
+      const auto option = std::ranges::find_if(
+          prompt.options, [&](const auto& one) { return one.value == choice.*prompt.field; });
       screen.use(base::text(prompt.label, ": ",
                             (option == prompt.options.end() ? prompt.options[0] : *option).label));
     }
@@ -53,7 +53,7 @@ struct GamePlayer {
     FAIL("no trap");
     return own.decisions.front();
   }
-  bool reads(const std::string& words) { return screen.read(Area::Card).find(words) != std::string::npos; }
+  bool reads(const std::string& words) { return screen.read(Area::Card).contains(words); }
 
   StudentDevice& device;
   Screen screen;
@@ -194,8 +194,7 @@ TEST_SUITE("be the server") {
     first.screen.take_over();
     first.decide(trap, trap.right);
     EXPECT(first.screen.app().notice().starts_with("You have answered this in another window"));
-    EXPECT(device.grades(first.screen, "?set=play_elections").grades.at(0).says.find("Missed") !=
-           std::string::npos);
+    EXPECT(device.grades(first.screen, "?set=play_elections").grades.at(0).says.contains("Missed"));
     first.press("card.leave");
     EXPECT(first.screen.view("scenario") == "new_cluster");
     EXPECT(first.screen.view("can_undo") == "false");
@@ -247,7 +246,7 @@ TEST_SUITE("be the server") {
     screen.use("Your term is now: 1");
     screen.use("Your vote: Reject");
     screen.use("Decide");
-    EXPECT(screen.read(Area::Card).find("can only cost time. A refused vote") != std::string::npos);
+    EXPECT(screen.read(Area::Card).contains("can only cost time. A refused vote"));
     EXPECT_FALSE(screen.has("card.hint"));
 
     screen.app().steer(cmd::Share{});
@@ -258,7 +257,7 @@ TEST_SUITE("be the server") {
     EXPECT(screen.element(Listed::Role::Button, "Your vote: Grant") != nullptr);
     screen.app().steer(cmd::Redo{});
     screen.draw(3);
-    EXPECT(screen.read(Area::Card).find("0 of 1 right") != std::string::npos);
+    EXPECT(screen.read(Area::Card).contains("0 of 1 right"));
     device.open(screen, device.link);
     EXPECT(screen.frame().digest == digest);
     screen.app().steer(cmd::CardButton::Leave);
@@ -267,7 +266,7 @@ TEST_SUITE("be the server") {
     screen.click("card.next");
     screen.app().steer(cmd::ChangeSettings{"latency=7ms"});
     screen.draw(3);
-    EXPECT(screen.view("notice").find("1 decision of the game is left out") != std::string::npos);
+    EXPECT(screen.view("notice").contains("1 decision of the game is left out"));
 
     device.open(screen, "?scenario=first_election&paused&nonstop&with=dialect%3Detcd");
     screen.click("member.2", ImGuiMouseButton_Right);

@@ -238,8 +238,7 @@ std::string perform(const Gesture& gesture, BrowserTab& tab) {
   if (verb == "size") {
     tab.resize({std::stof(rest), std::stof(rest.substr(rest.find('x') + 1))});
   } else if (verb == "prefer") {
-    tab.set_preferences(rest.find("reduced-motion") != std::string::npos,
-                        rest.find("screen-reader") != std::string::npos);
+    tab.set_preferences(rest.contains("reduced-motion"), rest.contains("screen-reader"));
   } else if (verb == "load-slowly") {
     tab.load_slowly();
   } else if (verb == "load") {

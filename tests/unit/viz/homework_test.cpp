@@ -21,14 +21,14 @@ using classroom::AssignedRound;
 const std::string kStory = "?set=chapter:invent_raft";
 const std::string kPoints = "&turns=points";
 
-bool mentions(const std::string& text, const std::string& part) { return text.find(part) != text.npos; }
+bool mentions(const std::string& text, const std::string& part) { return text.contains(part); }
 
 std::vector<AssignedRound> story() { return classroom::turns_of(classroom::kStoryTask); }
 const lab::Moves& solution_of(const AssignedRound& round) { return round.answer->run->puzzle->solution; }
 
 const lab::AnswerVariant& wrong_option_of(const AssignedRound& round) {
   const std::vector<lab::AnswerVariant>& all = round.answer->run->variants;
-  return *std::find_if(all.begin(), all.end(), [](const lab::AnswerVariant& option) {
+  return *std::ranges::find_if(all, [](const lab::AnswerVariant& option) {
     return !option.verdict.empty() && option.adds.empty() && !option.is_sequel && !option.is_partly_right;
   });
 }
@@ -328,8 +328,8 @@ TEST_SUITE("homework") {
 
   TEST_CASE("an attack that a reload has interrupted is still the reader's own") {
     const std::vector<AssignedRound> rounds = story();
-    const AssignedRound& round = *std::find_if(
-        rounds.begin(), rounds.end(), [](const AssignedRound& one) { return solution_of(one).size() > 1; });
+    const AssignedRound& round =
+        *std::ranges::find_if(rounds, [](const AssignedRound& one) { return solution_of(one).size() > 1; });
     const lab::Moves& moves = solution_of(round);
     StudentDevice device;
     device.store["student"] = "ada";
@@ -345,7 +345,7 @@ TEST_SUITE("homework") {
     Asker student("?exercise=returning_server");
     const std::vector<classroom::Allowance> allowed = classroom::find_exercise("returning_server")->allowed;
     const auto allows = [&](sim::Command::Kind kind) {
-      return std::any_of(allowed.begin(), allowed.end(), [&](const auto& one) { return one.kind == kind; });
+      return std::ranges::any_of(allowed, [&](const auto& one) { return one.kind == kind; });
     };
     REQUIRE((allows(sim::Command::Kind::Isolate) && !allows(sim::Command::Kind::Crash)));
     student.click("member.1");

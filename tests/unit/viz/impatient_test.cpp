@@ -133,8 +133,8 @@ std::size_t expect_card_tells_picture(Screen& student, const lab::Lesson& lesson
   } else if (card["title"] != lesson.steps[at].title) {
     // A stop's card appears at its moment, and stays until the next one.
     const std::vector<lab::LessonStep::Stop>& stops = lesson.steps[at].stops;
-    const auto stop = std::find_if(stops.begin(), stops.end(),
-                                   [&](const auto& one) { return card["title"] == one.title; });
+    const auto stop =
+        std::ranges::find_if(stops, [&](const auto& one) { return card["title"] == one.title; });
     REQUIRE(stop != stops.end());
     const std::vector<lab::Instant>& moments = course[at].run.stops;
     const auto moment = moments.begin() + (stop - stops.begin());
@@ -207,7 +207,7 @@ TEST_SUITE("impatient") {
       student.draw(3);
       if (exercise.has_rounds()) {  // it never begins again, but pressing anything must not solve it
         for (int i = 0; i < 40; ++i) student.do_anything();
-        EXPECT(student.view("card").find(text::kNextExercise) == std::string::npos);
+        EXPECT(!student.view("card").contains(text::kNextExercise));
         continue;
       }
       const std::string first = student.view("card");
@@ -215,7 +215,7 @@ TEST_SUITE("impatient") {
       std::map<std::string, Vec2> places;
       for (int i = 0; i < 25 && student.view("scenario") == exercise.name; ++i) {
         expect_buttons_stay(student, places, false);
-        if (student.view("card").find(text::kNextExercise) != std::string::npos) break;
+        if (student.view("card").contains(text::kNextExercise)) break;
         student.do_anything();
       }
       if (student.view("scenario") != exercise.name) continue;  // it was solved, and Enter has gone on

@@ -48,7 +48,7 @@ struct Shown : Screen {
     const std::vector<NotedText> all = written();
     for (int i = 0; has("incident.story." + std::to_string(i)); ++i) {
       std::string name = "incident.story." + std::to_string(i);
-      if (words_in(name, all).find(words) != std::string::npos) return name;
+      if (words_in(name, all).contains(words)) return name;
     }
     FAIL("no sentence says ", words);
     return {};
@@ -61,11 +61,11 @@ TEST_CASE("moving the playhead updates the stage: another member leads") {
   Shown shown;
   shown.click(shown.sentence("a leads in term 1"));
   EXPECT(shown.leader() == "a");
-  EXPECT(shown.words_in("note.1").find("term 1") != std::string::npos);
-  EXPECT(shown.words_in("incident.line").find("leader") != std::string::npos);
+  EXPECT(shown.words_in("note.1").contains("term 1"));
+  EXPECT(shown.words_in("incident.line").contains("leader"));
   shown.click(shown.sentence("b leads in term 2"));
   EXPECT(shown.leader() == "b");
-  EXPECT(shown.words_in("note.1").find("down") != std::string::npos);
+  EXPECT(shown.words_in("note.1").contains("down"));
 
   // Drag the playhead along the time axis.
   const Rect lanes = shown.region("incident.lanes");
@@ -103,8 +103,8 @@ TEST_CASE("the rows of real logs say nothing about syncs") {
   shown.click("stage.rows");
   shown.draw(10, 0.25);
   const std::string words = shown.words_in("stage");
-  EXPECT_MESSAGE(words.find("\n10\n") != std::string::npos, words);  // the heading of the last index
-  EXPECT_MESSAGE(words.find("synced") == std::string::npos, words);
+  EXPECT_MESSAGE(words.contains("\n10\n"), words);  // the heading of the last index
+  EXPECT_MESSAGE(!words.contains("synced"), words);
 }
 
 TEST_CASE("a vote in flight can be reached with the keys") {
@@ -117,7 +117,7 @@ TEST_CASE("a vote in flight can be reached with the keys") {
   REQUIRE(shown.has("incident.vote.b.c"));
   EXPECT(shown.leader().empty());
   shown.click("incident.vote.b.c");
-  EXPECT(shown.words_in("incident.line").find("asked_vote") != std::string::npos);
+  EXPECT(shown.words_in("incident.line").contains("asked_vote"));
   EXPECT(shown.has("incident.vote.b.c"));  // shows the log line, but does not move the playhead
   shown.key(ImGuiKey_RightArrow);
   shown.key(ImGuiKey_RightArrow);
@@ -136,12 +136,12 @@ TEST_CASE("a member whose end is in no log is shown as unknown until it restarts
   lines.push_back(logs::at(40, "c", R"("event":"peer_up","peer":"b")"));
   Shown shown({1280, 800}, lines);
   const auto words = [&] { return shown.words_in("note.2"); };
-  EXPECT(shown.words_in("incident.lanes").find("down for at most 29 s") != std::string::npos);
+  EXPECT(shown.words_in("incident.lanes").contains("down for at most 29 s"));
   shown.click(shown.sentence("b goes down, now or later."));
-  EXPECT(words().find("unknown") != std::string::npos);
-  EXPECT(words().find("down") == std::string::npos);
+  EXPECT(words().contains("unknown"));
+  EXPECT(!words().contains("down"));
   shown.click(shown.sentence("b restarts, after at most 29 s."));
-  EXPECT(words().find("down") == std::string::npos);
+  EXPECT(!words().contains("down"));
 }
 
 TEST_CASE("a partition is drawn only if both sides have logs, and a complaint always") {
@@ -154,7 +154,7 @@ TEST_CASE("a partition is drawn only if both sides have logs, and a complaint al
       lines.push_back(logs::at(15, self, R"("event":"peer_down","reason":"timeout")" + peer));
       lines.push_back(logs::at(30, self, R"("event":"peer_up")" + peer));
     }
-    std::sort(lines.begin(), lines.end());
+    std::ranges::sort(lines);
     const logs::Account account = logs::account_of(lines);
     const logs::Moment moment = logs::Moments(account).at(account.history.end_us() - 10'000'000);
     return build_incident_frame(account.history, moment).frame;
@@ -169,9 +169,8 @@ TEST_CASE("a partition is drawn only if both sides have logs, and a complaint al
     const Frame frame = frame_of(complaints);
     const bool has_both_sides = complaints.size() == 4;
     EXPECT(frame.islands.size() == (has_both_sides ? 2 : 1));
-    EXPECT(std::any_of(frame.links.begin(), frame.links.end(), is_cut) == has_both_sides);
-    EXPECT(std::count_if(frame.annotations.begin(), frame.annotations.end(), is_complaint) ==
-           std::ssize(complaints));
+    EXPECT(std::ranges::any_of(frame.links, is_cut) == has_both_sides);
+    EXPECT(std::ranges::count_if(frame.annotations, is_complaint) == std::ssize(complaints));
   }
 }
 
@@ -236,8 +235,8 @@ TEST_CASE("a long path does not hide the text of a quoted line") {
   screen.draw(3);
   const std::string words = screen.words_in("incident.why.0.line.0", screen.written());
   CAPTURE(words);
-  EXPECT(words.find("all.ndjson:") != std::string::npos);
-  EXPECT(words.find("peer_down peer=a") != std::string::npos);
+  EXPECT(words.contains("all.ndjson:"));
+  EXPECT(words.contains("peer_down peer=a"));
 }
 
 TEST_CASE("unexplained errors are shown under a finding, and in a log without any event") {
@@ -247,7 +246,7 @@ TEST_CASE("unexplained errors are shown under a finding, and in a log without an
   for (const std::vector<std::string>& log : {lines, std::vector{error}}) {
     Shown shown({1280, 1400}, log);
     const std::string words = shown.words_in("incident.unexplained.0");
-    EXPECT(words.find("cannot write") != std::string::npos);
-    EXPECT(words.find("Only a guess") != std::string::npos);
+    EXPECT(words.contains("cannot write"));
+    EXPECT(words.contains("Only a guess"));
   }
 }

@@ -39,7 +39,7 @@ TEST_CASE("a card names the known bug, and its button replays everything with th
 
     open_leads_twice(screen, 7);
     EXPECT_FALSE(screen.frame().broken.empty());
-    EXPECT(screen.read(Area::Card).find("sends RequestVote before") != std::string::npos);
+    EXPECT(screen.read(Area::Card).contains("sends RequestVote before"));
     screen.use("Use the current engine");
     EXPECT(screen.frame().time_us == kAfterTheHarmUs);
     EXPECT(screen.frame().digest == digest);

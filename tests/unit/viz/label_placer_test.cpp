@@ -154,7 +154,7 @@ TEST_SUITE("placer") {
           const Vec2 at = mix(line.at(i - 1), line.at(i), static_cast<float>(step) / 20);
           const float away =
               std::min({distance_to(at, boxes[0]), distance_to(at, boxes[1]), length(at - disc) - 49.5F});
-          const bool is_seen = std::any_of(parts.begin(), parts.end(), [&](const Passing<Vec2>& part) {
+          const bool is_seen = std::ranges::any_of(parts, [&](const Passing<Vec2>& part) {
             return distance_to(at, Polyline(part.begin(), part.end())) < 0.1F;
           });
           // A box keeps a margin of a few px.

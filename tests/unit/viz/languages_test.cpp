@@ -44,7 +44,7 @@ std::vector<std::string> lines_of_card(const std::string& text, const std::strin
     if (std::exchange(y, piece.at.y) != piece.at.y || lines.empty()) lines.emplace_back();
     lines.back() += piece.text;
   }
-  std::erase_if(lines, [&](const std::string& line) { return line.find(sign) == std::string::npos; });
+  std::erase_if(lines, [&](const std::string& line) { return !line.contains(sign); });
   return lines;
 }
 

@@ -91,11 +91,10 @@ class Lecturer : public FreePlayer {
     return words;
   }
   void expect_unsaid(const std::string& words) const {
-    EXPECT_MESSAGE(said_.find(with_names(words)) == std::string::npos, said_);
+    EXPECT_MESSAGE(!said_.contains(with_names(words)), said_);
   }
   void expect_said(const std::string& words) const {
-    EXPECT_MESSAGE(said_.find(with_names(words)) != std::string::npos, "no caption says \"", words, "\":\n",
-                   said_);
+    EXPECT_MESSAGE(said_.contains(with_names(words)), "no caption says \"", words, "\":\n", said_);
   }
 
   // Somebody else watches the shared link to its end, and has seen every move on the way.
@@ -104,7 +103,7 @@ class Lecturer : public FreePlayer {
     EXPECT(moves_ <= max_moves);
     EXPECT(frame().time_us == paused_us_);
     EXPECT(frame().violations == 0);
-    EXPECT(said_.find("immediately") == std::string::npos);
+    EXPECT(!said_.contains("immediately"));
     app().steer(cmd::Share{});
     draw(2);
     const std::size_t actions = app().workbench().timeline().journal().size();
@@ -121,7 +120,7 @@ class Lecturer : public FreePlayer {
       EXPECT(viewer.frame().digest == digest);
       EXPECT(seen.size() == actions);
       const std::string& end = viewer.app().workbench().chrome().card->text.at(0).phrases.at(0).text;
-      EXPECT_MESSAGE(end.find(with_names(outcome)) != std::string::npos, end);
+      EXPECT_MESSAGE(end.contains(with_names(outcome)), end);
     }
     take_over();
   }

@@ -57,9 +57,8 @@ void expect_legible(Screen& student) {
     for (std::size_t j = 0; j < i; ++j)
       EXPECT_MESSAGE(!overlap(one, student.region(names[j])), names[i], " and ", names[j]);
   }
-  if (student.has("stage.line")) EXPECT(student.words_in("stage.line").find("…") == std::string::npos);
-  EXPECT(student.words_in(student.has("scenarios") ? "scenarios" : "panel.top_bar").find("…") ==
-         std::string::npos);
+  if (student.has("stage.line")) EXPECT(!student.words_in("stage.line").contains("…"));
+  EXPECT(!student.words_in(student.has("scenarios") ? "scenarios" : "panel.top_bar").contains("…"));
 }
 
 // Does what the step asks for, until the next step begins. Calls `look` whenever time stands still.
@@ -69,8 +68,8 @@ void do_step(Screen& student, void (*look)(Screen&) = nullptr) {
     if (student.view("playing") == "false") {
       if (look != nullptr) look(student);
       const bool answered = student.has("card.verdict");
-      if (student.view("card").find("Next lesson") != std::string::npos ||
-          student.view("card").find("\"Invent Raft\"") != std::string::npos) {
+      if (student.view("card").contains("Next lesson") ||
+          student.view("card").contains("\"Invent Raft\"")) {
         student.click("card.leave");
       } else if (student.has("card.next")) {
         student.click("card.next");
@@ -244,8 +243,7 @@ TEST_SUITE("lessons") {
     };
     const std::vector<lab::Lesson> lessons = built_in_lessons();
     for (const Claim& claim : kClaims) {
-      const auto lesson = std::find_if(lessons.begin(), lessons.end(),
-                                       [&](const lab::Lesson& one) { return one.name == claim.lesson; });
+      const auto lesson = std::ranges::find(lessons, claim.lesson, &lab::Lesson::name);
       std::optional<lab::Timeline> timeline;
       std::optional<lab::Timeline> b;
       for (std::size_t i = 0; i < claim.step; ++i) {
@@ -389,7 +387,7 @@ The end.
 )~";
     REQUIRE(student.app().open_text("old.md", text).ok());
     student.draw(3);
-    EXPECT(student.words_in("panel.dock").find("Entries 1 and 2 set up the cluster.") != std::string::npos);
+    EXPECT(student.words_in("panel.dock").contains("Entries 1 and 2 set up the cluster."));
     do_step(student);
     EXPECT(student.has("log.1.3"));
     EXPECT_FALSE(student.has("log.1.2"));
@@ -416,7 +414,7 @@ The end.
     student.click("card.choice.0");
     student.play_on();
     const auto says = [&](const char* region, const char* words) {
-      return student.words_in(region).find(words) != std::string::npos;
+      return student.words_in(region).contains(words);
     };
     EXPECT(says("client", "2 clients wait"));
     EXPECT(says("stage", "x=red"));
@@ -456,7 +454,7 @@ The end.
                                    fields + " }\n```\n");
     };
     const std::string stops = R"("stops": [{ "when": "leaders == 2", "say": "Two." }])";
-    EXPECT(lesson(stops).error().message.find("expected \"until\" too") != std::string::npos);
+    EXPECT(lesson(stops).error().message.contains("expected \"until\" too"));
     EXPECT_FALSE(lesson(R"("hide": ["all"])").ok());
     const std::vector<std::string> wrong =
         classroom::check(lesson(stops + R"(, "until": "leaders == 1")").value());
@@ -507,7 +505,7 @@ The end.
     }
     EXPECT(waited_s > 3);
     EXPECT(waited_s < 8.2);
-    EXPECT(std::any_of(seen_s.begin(), seen_s.end(), [](const auto& one) { return one.second > 0.7; }));
+    EXPECT(std::ranges::any_of(seen_s, [](const auto& one) { return one.second > 0.7; }));
     EXPECT(student.view("speed") == "auto");
   }
 
@@ -520,7 +518,7 @@ The end.
       student.click("card.choice.1");
       student.play_on();
       student.draw();
-      return student.app().view_json().find("\"verdict\":\"Right. ") != std::string::npos;
+      return student.app().view_json().contains("\"verdict\":\"Right. ");
     };
     struct Case {
       const char* lesson;
@@ -558,7 +556,7 @@ The end.
     EXPECT_FALSE(student.has("card.more"));
     REQUIRE(student.app().open_lesson("figure_7").ok());
     student.draw(3);
-    EXPECT(student.words_in("panel.dock").find("S7\n") != std::string::npos);
+    EXPECT(student.words_in("panel.dock").contains("S7\n"));
   }
 
   TEST_CASE("on a phone a question keeps its subject and all answers in sight") {
@@ -583,7 +581,7 @@ The end.
         for (const MemberView& member : student.frame().members) {
           const std::string id = std::to_string(member.id.value());
           if (docked && student.view("tab") == "logs")
-            EXPECT(student.words_in("panel.dock", all).find("S" + id + "\n") != std::string::npos);
+            EXPECT(student.words_in("panel.dock", all).contains("S" + id + "\n"));
         }
         for (std::size_t i = 0; i < step.answers.size(); ++i) {
           ++asked;

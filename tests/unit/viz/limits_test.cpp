@@ -106,7 +106,7 @@ TEST_SUITE("limits") {
       Asker user("?gallery", {1280, 800}, device.host());
       open_near(user, limit);
       int accepted = 0;
-      for (; accepted < 20 && user.app().notice().find(one.second) == std::string::npos; ++accepted) {
+      for (; accepted < 20 && !user.app().notice().contains(one.second); ++accepted) {
         if (limit == "branches") user.app().seek(user.frame().time_us - 10'000);
         user.app().act({.kind = Act::Put, .key = "k", .value = std::string(1000, 'v')});
         user.draw(2);
@@ -138,7 +138,7 @@ TEST_SUITE("limits") {
       user.app().act({.kind = Act::Put, .key = "k", .value = "v"});
       user.draw(2);
     }
-    EXPECT_MESSAGE(user.app().notice().find("200000 requests") != std::string::npos, user.app().notice());
+    EXPECT_MESSAGE(user.app().notice().contains("200000 requests"), user.app().notice());
     EXPECT(user.app().workbench().timeline().journal().size() == 2);
   }
 
@@ -158,7 +158,7 @@ TEST_SUITE("limits") {
     Asker user("?scenario=split_brain&t=11m&paused", {1280, 800}, host);
     REQUIRE(user.app().seeking());
     user.app().keep_session();
-    EXPECT_MESSAGE(moment.find("t=660000000") != std::string::npos, moment);
+    EXPECT_MESSAGE(moment.contains("t=660000000"), moment);
   }
 
   TEST_CASE("the open board keeps many moves out of the query, and refuses more than a link holds") {
@@ -196,7 +196,7 @@ TEST_SUITE("limits") {
     user.key(ImGuiKey_Enter);
     user.draw(3);
     REQUIRE(user.has("form.error"));
-    EXPECT(user.sentence_in("form.error").find("key") != std::string::npos);
+    EXPECT(user.sentence_in("form.error").contains("key"));
     EXPECT_FALSE(user.app().workbench().selection().form->error.empty());
   }
 
@@ -213,7 +213,7 @@ TEST_SUITE("limits") {
       for (const MemberView& member : user.frame().members) EXPECT(member.process == Process::Running);
       user.app().steer(cmd::TogglePlay{});
       user.draw(2);
-      EXPECT(device.store["session 1"].find(R"("playing":false)") != std::string::npos);
+      EXPECT(device.store["session 1"].contains(R"("playing":false)"));
     }
   }
 

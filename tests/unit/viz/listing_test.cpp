@@ -14,7 +14,7 @@ struct Listener : Screen {
   explicit Listener(Vec2 size = {1280, 800}, Host host = {}) : Screen(size, std::move(host)) {
     app().ui().set_reads(true);
   }
-  bool hears(Area area, const std::string& words) { return read(area).find(words) != std::string::npos; }
+  bool hears(Area area, const std::string& words) { return read(area).contains(words); }
   void act(const std::string& server, const std::string& what) {
     use(server + ":");
     use(what);
@@ -82,13 +82,13 @@ TEST_SUITE("listing") {
     open("7");
     student.click("tab.logs");
     EXPECT(student.hears(Area::Stage, "Its log is empty."));
-    EXPECT(student.words_in("panel.dock").find("No entries yet") != std::string::npos);
-    EXPECT(student.words_in("panel.inspector").find("last index\n0\n") != std::string::npos);
+    EXPECT(student.words_in("panel.dock").contains("No entries yet"));
+    EXPECT(student.words_in("panel.inspector").contains("last index\n0\n"));
     EXPECT_FALSE(student.has("snapshot.1"));
     EXPECT_FALSE(student.has("applied.1"));
     open("6");
     EXPECT(student.hears(Area::Stage, "Log: snapshot to 1. It knows entries up to 1 as committed."));
-    EXPECT(student.words_in("panel.inspector").find("compacted through 1\n") != std::string::npos);
+    EXPECT(student.words_in("panel.inspector").contains("compacted through 1\n"));
     EXPECT(student.has("snapshot.1"));
   }
 
@@ -194,10 +194,10 @@ TEST_SUITE("listing") {
     student.push("card.show");
     for (int frames = 0; student.card().puzzle; ++frames) {
       REQUIRE(frames < 400);
-      REQUIRE(student.read(Area::Stage).find("changed rule") == std::string::npos);
+      REQUIRE(!student.read(Area::Stage).contains("changed rule"));
       student.draw(1, 0.25);
     }
-    EXPECT(student.read(Area::Stage).find("S1: ") != std::string::npos);
+    EXPECT(student.read(Area::Stage).contains("S1: "));
   }
 
   TEST_CASE("a round has a heading, and its card keeps the focus from the opening to the repair") {
@@ -222,7 +222,7 @@ TEST_SUITE("listing") {
       student.draw(3);
     }
     REQUIRE(student.view("focus") == "card.move");
-    EXPECT(student.read(Area::Card).find("Move 1 of 2 is next.") != std::string::npos);
+    EXPECT(student.read(Area::Card).contains("Move 1 of 2 is next."));
     enter("card.move");
     down_to("card.move.heal.S1");
     enter("card.move");

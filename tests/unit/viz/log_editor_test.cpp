@@ -35,7 +35,7 @@ struct TableUser {
     return made;
   }
   bool says(const std::string& region, const std::string& part) {
-    return screen.words_in(region).find(part) != std::string::npos;
+    return screen.words_in(region).contains(part);
   }
   std::string link() {
     screen.app().steer(cmd::Share{});
@@ -124,7 +124,7 @@ TEST_SUITE("log editor") {
     EXPECT(user.screen.has("table.wrong.1.3"));
     user.clipboard = "?logs=1.x";
     user.screen.key(ImGuiKey_V, ImGuiMod_Ctrl);
-    EXPECT(user.screen.app().notice().find("got \"x\"") != std::string::npos);
+    EXPECT(user.screen.app().notice().contains("got \"x\""));
     EXPECT(user.link() == "?logs=1.1.3-1.2.3-1");
   }
 
@@ -259,7 +259,7 @@ TEST_SUITE("log editor") {
     user.screen.click("table.elect.exercise");
     EXPECT(user.file.empty());
     user.screen.click("table.preview.share");
-    EXPECT(user.file.find("\"exercise\"") != std::string::npos);
+    EXPECT(user.file.contains("\"exercise\""));
     REQUIRE(user.screen.app().open_link(user.clipboard).ok());
     user.screen.draw(3);
     EXPECT(user.screen.app().is_led());
@@ -269,7 +269,7 @@ TEST_SUITE("log editor") {
   TEST_CASE("log editor: a link may choose the dialect of the repair") {
     TableUser user("?logs=1.1.2-1.3-1&ask=repair&leader=2&with=dialect=etcd");
     EXPECT(user.screen.frame().cluster->base_dialect == sim::BaseDialect::Etcd);
-    EXPECT(user.link().find("logs=1.1.2-1.3-1&ask=repair&leader=2") != std::string::npos);
+    EXPECT(user.link().contains("logs=1.1.2-1.3-1&ask=repair&leader=2"));
   }
 
   TEST_CASE("log editor: a no-op entry truncates longer logs at once") {

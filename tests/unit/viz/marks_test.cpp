@@ -102,7 +102,7 @@ const std::vector<MarkClaim> kMarkClaims{
      [](Facts f) { return f.n[0] <= f.before.last_index.value() && f.n[0] > f.message.index.value(); }},
     {"learns that entry # is committed",
      [](Facts f) {
-       const bool still_waits = f.mark.told.why.find("waits until") != std::string::npos;
+       const bool still_waits = f.mark.told.why.contains("waits until");
        return f.before.hard_state.commit.value() < f.n[0] &&
               (still_waits ? f.after.hard_state.commit.value() < f.n[0]
                            : f.after.hard_state.commit.value() == f.n[0]);
@@ -183,9 +183,7 @@ class MarkChecker {
         return one.apparent_type() == raft::MessageType::MsgHeartbeat ||
                one.apparent_type() == raft::MessageType::MsgHeartbeatResp;
       };
-      if (event % 10 != 0 &&
-          std::all_of(timeline.world().events().begin(), timeline.world().events().end(), is_plain))
-        continue;
+      if (event % 10 != 0 && std::ranges::all_of(timeline.world().events(), is_plain)) continue;
       picture_memory::begin();
       frame = build_frame(timeline, {.disk_of = {}, .entry = {}, .trace = false, .decision = true},
                           std::move(frame));
@@ -234,8 +232,7 @@ class MarkChecker {
       EXPECT(row.text.starts_with(in_words(row.tally.share(row.tally.voters))));
     if (row.kind == Callout::Kind::Votes && is_leader(server) && frame.cluster->bugs == raft::Bugs())
       EXPECT_MESSAGE(row.tally.share(row.tally.voters).decides(), kept(row.text));
-    const bool has_cut =
-        std::any_of(frame.links.begin(), frame.links.end(), [](const LinkView& link) { return link.cut; });
+    const bool has_cut = std::ranges::any_of(frame.links, &LinkView::cut);
     if (!has_cut) EXPECT((row.text + row.brief).find("cut") == Words::npos);
   }
 
@@ -285,9 +282,8 @@ class MarkChecker {
     }
     if (harm.value.empty()) return;
     EXPECT(harm.value != find_member(frame, harm.differs_from)->harm.value);
-    const bool is_stored =
-        std::any_of(server.store.begin(), server.store.end(),
-                    [&](const kv::KeyValue& pair) { return text_of(pair) == harm.value; });
+    const bool is_stored = std::ranges::any_of(
+        server.store, [&](const kv::KeyValue& pair) { return text_of(pair) == harm.value; });
     EXPECT(is_stored != (harm.value.starts_with("no ") || server.process == Process::Crashed));
   }
 
@@ -327,8 +323,8 @@ TEST_SUITE("marks") {
       timeline.seek_time(timeline.scenario().end_us());
       const Frame frame = build_frame(timeline);
       CAPTURE(timeline.scenario().title);
-      EXPECT((frame.violations > 0) == std::any_of(frame.members.begin(), frame.members.end(),
-                                                   [](const MemberView& one) { return one.harm.any(); }));
+      EXPECT((frame.violations > 0) ==
+             std::ranges::any_of(frame.members, [](const MemberView& one) { return one.harm.any(); }));
     }
   }
 
@@ -346,7 +342,7 @@ TEST_SUITE("marks") {
     EXPECT(last_decision(timeline)->gist.what == "S4 rejects S1's AppendEntries.");
     timeline.seek_time(3'010'437);  // S4 rejects one message, and accepts the next
     EXPECT(last_decision(timeline)->server == raft::NodeId(4));
-    EXPECT(last_decision(timeline)->gist.what.find("rejects") == std::string::npos);
+    EXPECT(!last_decision(timeline)->gist.what.contains("rejects"));
   }
 
   TEST_CASE("a pause between events shows the last step that tells, and leaves the run as it is") {

@@ -37,15 +37,13 @@ class MechanismScreen : public Screen {
     draw(40);
   }
   const MemberView& find_server(const std::function<bool(const MemberView&)>& is_it) {
-    const auto first = [&](const Frame& now) {
-      return std::find_if(now.members.begin(), now.members.end(), is_it);
-    };
+    const auto first = [&](const Frame& now) { return std::ranges::find_if(now.members, is_it); };
     find([&](const Frame& now) { return first(now) != now.members.end(); });
     return *first(frame());
   }
   void find_label(const std::string& start) {
     find([&](const Frame& now) {
-      return std::any_of(now.messages.begin(), now.messages.end(), [&](const MessageView& view) {
+      return std::ranges::any_of(now.messages, [&](const MessageView& view) {
         return label_of(now, view).starts_with(start) && view.travelled > 0.4 && !view.doomed;
       });
     });
@@ -63,7 +61,7 @@ class MechanismScreen : public Screen {
   std::string row(const std::string& name, const MemberView& member) {
     return words_in(name + "." + std::to_string(member.id.value()));
   }
-  bool shows(const std::string& text) { return words_in("stage").find(text) != std::string::npos; }
+  bool shows(const std::string& text) { return words_in("stage").contains(text); }
 };
 
 bool has_role(const MemberView& member, raft::Role role) { return member.status.soft_state.role == role; }
@@ -308,15 +306,11 @@ TEST_SUITE("mechanisms") {
 
   TEST_CASE("a stale value is marked at the client") {
     MechanismScreen screen("stale_read");
-    screen.find([](const Frame& now) {
-      return std::any_of(now.requests.begin(), now.requests.end(),
-                         [](const RequestView& read) { return read.stale; });
-    });
+    screen.find([](const Frame& now) { return std::ranges::any_of(now.requests, &RequestView::stale); });
     EXPECT(screen.words_in("client").starts_with("Client: stale read\n"));
     EXPECT(screen.shows("local read"));
     EXPECT(screen.words_in("stale.1") == "stale read: x=1, should be x=2\n");
-    for (const lab::StoryLine& line : screen.frame().story)
-      EXPECT(line.why.find("may be stale") == std::string::npos);
+    for (const lab::StoryLine& line : screen.frame().story) EXPECT(!line.why.contains("may be stale"));
   }
 
   TEST_CASE("a lease drains once the leader is cut off, and ends when the core's does") {
@@ -377,7 +371,7 @@ TEST_SUITE("mechanisms") {
                                         R"({"at": "1ms", "do": "timeout", "node": "S1"})"));
     const MemberView& candidate = screen.find_server([](const MemberView& m) { return m.timer_waits; });
     const std::int64_t left_us = candidate.timer_left_us;
-    EXPECT(screen.row("sync", candidate).find("for fsync") != std::string::npos);
+    EXPECT(screen.row("sync", candidate).contains("for fsync"));
     screen.click("stage.disks");  // without them, there is room for the whole text
     screen.finish_gliding();
     EXPECT(screen.row("sync", screen.frame().members.front()).starts_with("requests wait for fsync"));
@@ -395,7 +389,7 @@ TEST_SUITE("mechanisms") {
       screen.app().seek(2'010'000);
       EXPECT(current_leader(screen.frame())->lease.has_value() == is_on);
       const auto offers = client_offers(screen.frame(), raft::kNone);
-      EXPECT(std::none_of(offers.begin(), offers.end(), [](const Offer& offer) {
+      EXPECT(std::ranges::none_of(offers, [](const Offer& offer) {
                return offer.label.ends_with("(leases are off)");
              }) == is_on);
     }
@@ -408,8 +402,7 @@ TEST_SUITE("mechanisms") {
     const raft::NodeId id = receiver.id;
     const raft::Index index = receiver.snapshot_transfer->index;
     EXPECT(screen.row("incoming", receiver) == "receiving a snapshot\n");
-    for (const lab::StoryLine& line : screen.frame().story)
-      EXPECT(line.what.find("vvvv") == std::string::npos);
+    for (const lab::StoryLine& line : screen.frame().story) EXPECT(!line.what.contains("vvvv"));
     double share = 0;
     screen.find([&](const Frame& now) {
       const auto& transfer = find_member(now, id)->snapshot_transfer;
@@ -428,7 +421,7 @@ TEST_SUITE("mechanisms") {
       };
       const MemberView* leader = current_leader(now);
       return leader != nullptr && !leader->status.hard_state.commit.is_zero() &&
-             std::any_of(leader->status.progress.begin(), leader->status.progress.end(), is_behind);
+             std::ranges::any_of(leader->status.progress, is_behind);
     });
     EXPECT(joining.shows("catching up"));
     MechanismScreen joint("joint_replacement");

@@ -34,8 +34,8 @@ struct NamedCluster : Screen {
   void expect_only_names(const std::string& where) {
     const std::string all = all_texts();
     INFO(where, ":\n", all);
-    EXPECT(all.find("fra") != std::string::npos);
-    for (const char* default_name : {"S1", "S2", "S3"}) EXPECT(all.find(default_name) == std::string::npos);
+    EXPECT(all.contains("fra"));
+    for (const char* default_name : {"S1", "S2", "S3"}) EXPECT(!all.contains(default_name));
   }
 
   std::string scenario;
@@ -62,7 +62,7 @@ struct CaptureView : FullScreenView {
 TEST_SUITE("names") {
   TEST_CASE("every panel calls the servers by their names") {
     NamedCluster lab;
-    EXPECT(lab.words_in("member.2").find("ams") != std::string::npos);
+    EXPECT(lab.words_in("member.2").contains("ams"));
     for (const char* tab :
          {"tab.logs", "tab.space_time", "tab.disk", "tab.metrics", "tab.clients", "clients.stores"}) {
       lab.click(tab);
@@ -79,14 +79,14 @@ TEST_SUITE("names") {
     lab.app().seek(1'400'000);
     lab.draw(3);
     lab.click("member.1", ImGuiMouseButton_Right);
-    EXPECT(lab.read(Area::Popup).find("fra") != std::string::npos);
+    EXPECT(lab.read(Area::Popup).contains("fra"));
     lab.click("menu.isolate");
-    EXPECT(lab.view("notice").find("fra") != std::string::npos);
-    EXPECT(lab.read(Area::Stage).find("Partition {ams,iad}, majority: 2 of 3") != std::string::npos);
+    EXPECT(lab.view("notice").contains("fra"));
+    EXPECT(lab.read(Area::Stage).contains("Partition {ams,iad}, majority: 2 of 3"));
     lab.expect_only_names("isolated");
     lab.key(ImGuiKey_K, ImGuiMod_Ctrl);
     lab.type("select ia");
-    EXPECT(lab.read(Area::Popup).find("Select iad") != std::string::npos);
+    EXPECT(lab.read(Area::Popup).contains("Select iad"));
   }
 
   TEST_CASE("a picture and a figure use the names, and a figure takes times with units") {
@@ -95,7 +95,7 @@ TEST_SUITE("names") {
     const base::Status opened = figure.open("sites.json", lab.scenario, "t=1.5s&until=2500ms&server=ams");
     REQUIRE_MESSAGE(opened.ok(), opened.error().message);
     EXPECT(figure.frame().time_us == 1'500'000);
-    EXPECT(figure.state_json().find(R"("until_us":2500000)") != std::string::npos);
+    EXPECT(figure.state_json().contains(R"("until_us":2500000)"));
     EXPECT(figure.perform(R"({"do": "crash", "node": "iad"})").ok());
     EXPECT(figure.frame().members[2].process == Process::Crashed);
     EXPECT(figure.open("sites.json", lab.scenario, "t=1.5days").error().message.starts_with("t: "));
@@ -119,13 +119,13 @@ TEST_SUITE("names") {
     EXPECT(read->groups[0] == std::vector{raft::NodeId(3), raft::NodeId(1)});
     form.fields.front().text = "fra | lhr";
     REQUIRE_FALSE(command_of(form).ok());
-    EXPECT(command_of(form).error().message.find("expected names or numbers") != std::string::npos);
+    EXPECT(command_of(form).error().message.contains("expected names or numbers"));
 
     sim::Command reconfigure;
     reconfigure.kind = sim::Command::Kind::Reconfigure;
     std::string labels;
     for (const FormField& field : form_for("", reconfigure, 3, names).fields) labels += field.label + " ";
-    EXPECT(labels.find("fra ams iad") != std::string::npos);
+    EXPECT(labels.contains("fra ams iad"));
   }
 
   TEST_CASE("a link selects by name, also if the names have dashes") {
@@ -137,7 +137,7 @@ TEST_SUITE("names") {
     lab.app().look_as("link=eu-2-eu-1");
     EXPECT(lab.view("link") == "[2,1]");
     lab.app().look_as("server=eu-3");
-    EXPECT(lab.view("notice").find("eu-3") != std::string::npos);
+    EXPECT(lab.view("notice").contains("eu-3"));
   }
 
   TEST_CASE("long names are shortened in the middle, so that their ends still tell them apart") {
@@ -159,13 +159,13 @@ TEST_SUITE("names") {
       expect_short("row.2", 36);
       lab.key(ImGuiKey_1);
       lab.key(ImGuiKey_I);
-      EXPECT(lab.words_in("cut.label").find("production") == std::string::npos);
+      EXPECT(!lab.words_in("cut.label").contains("production"));
       for (const char* member : {"member.1", "member.2", "member.3"})
         EXPECT_FALSE(overlap(lab.region("cut.label"), lab.region(member)));
       EXPECT(lab.region("row.2").w < size.x / 3);
       lab.click("tab.space_time");
       expect_short("line.2", 36);
-      EXPECT(lab.read(Area::Stage).find("availability-zone-b") != std::string::npos);
+      EXPECT(lab.read(Area::Stage).contains("availability-zone-b"));
     }
   }
 }

@@ -41,7 +41,7 @@ std::vector<std::string> names_to_check(ScenarioInfo::Kind kind) {
   std::size_t count = 0;
   for (const ScenarioInfo& info : library()) {
     if (info.kind != kind) continue;
-    if (only != nullptr ? ("," + std::string(only) + ",").find("," + info.name + ",") != std::string::npos
+    if (only != nullptr ? ("," + std::string(only) + ",").contains("," + info.name + ",")
                         : count++ % test::kOneIn == 0)
       names.push_back(info.name);
   }
@@ -117,9 +117,7 @@ class Proofreader : public Screen {
     const std::vector<NotedText> texts = written();
     ImGui::GetIO().AddMousePosEvent(-FLT_MAX, -FLT_MAX);
     draw(2, kInstantS);
-    return std::any_of(texts.begin(), texts.end(), [&](const NotedText& one) {
-      return one.text.find(text.whole) != std::string::npos;
-    });
+    return std::ranges::any_of(texts, [&](const NotedText& one) { return one.text.contains(text.whole); });
   }
 
   bool presents_ = false;
@@ -277,8 +275,7 @@ std::vector<std::string> faults_of(const std::function<void(Ui&, const Pen&)>& p
 
 void expect_one_fault(const std::vector<std::string>& faults, std::initializer_list<const char*> words) {
   REQUIRE(faults.size() == 1);
-  for (const char* word : words)
-    EXPECT_MESSAGE(faults.front().find(word) != std::string::npos, faults.front());
+  for (const char* word : words) EXPECT_MESSAGE(faults.front().contains(word), faults.front());
 }
 
 }  // namespace
@@ -428,7 +425,7 @@ TEST_SUITE("overlap") {
     const std::vector<std::string> names = names_to_check(ScenarioInfo::Kind::Lesson);
     Proofreader student;
     for (const lab::Lesson& lesson : built_in_lessons()) {
-      if (std::find(names.begin(), names.end(), lesson.name) == names.end()) continue;
+      if (!std::ranges::contains(names, lesson.name)) continue;
       REQUIRE(student.app().open_lesson(lesson.name).ok());
       student.draw();
       for (std::size_t step = 1; step <= lesson.steps.size(); ++step) {

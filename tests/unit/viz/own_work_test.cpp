@@ -86,7 +86,7 @@ class User : public visits::BrowserTab {
     if (way == "gallery") screen().key(ImGuiKey_G);
     if (way == "help") app().workbench().open_popup("help");
     draw(3);
-    if (way.find("logo") == std::string::npos && way != "Back") {
+    if (!way.contains("logo") && way != "Back") {
       REQUIRE(app().ui().popup_is_open());
       screen().key(ImGuiKey_Escape);
     }

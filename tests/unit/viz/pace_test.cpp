@@ -196,8 +196,7 @@ TEST_SUITE("pace") {
     visitor.expect_caption(old + " steps down");
     visitor.expect_caption("'s log is overwritten from index 2 on.");
     visitor.expect_caption("'s log is repaired.");
-    for (const std::string& caption : visitor.captions)
-      EXPECT(caption.find("compete") == std::string::npos);
+    for (const std::string& caption : visitor.captions) EXPECT(!caption.contains("compete"));
   }
 
   TEST_CASE("a client that asks a follower is redirected") {

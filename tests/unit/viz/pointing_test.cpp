@@ -113,9 +113,8 @@ TEST_SUITE("pointing") {
       for (std::size_t i = 0; i < story.size(); ++i) {
         if (!screen.has("story." + std::to_string(i))) continue;
         const bool is_about =
-            server != 0 &&
-            (story[i].node == raft::NodeId(server) ||
-             (story[i].what + story[i].why).find("S" + std::to_string(server)) != std::string::npos);
+            server != 0 && (story[i].node == raft::NodeId(server) ||
+                            (story[i].what + story[i].why).contains("S" + std::to_string(server)));
         EXPECT_MESSAGE(screen.has("marked.story." + std::to_string(i)) == is_about, story[i].what);
         marked += is_about ? 1 : 0;
       }

@@ -43,14 +43,14 @@ TEST_SUITE("progress") {
       REQUIRE(screen.frame().ahead.has_value());
       const lab::Upcoming ahead = *screen.frame().ahead;
       const std::string words = kept(ahead_in_words(screen.frame()));
-      EXPECT(words.find(ahead.told) != std::string::npos);
-      EXPECT(screen.words_in("panel.story").find(words) != std::string::npos);
+      EXPECT(words.contains(ahead.told));
+      EXPECT(screen.words_in("panel.story").contains(words));
       const std::uint64_t before = screen.frame().event;
       screen.type(">");
       EXPECT(screen.frame().event == before + 1);
       EXPECT(screen.frame().time_us == ahead.time_us);
       if (!screen.frame().story.empty() && screen.frame().story.back().event == before + 1)
-        EXPECT(ahead.told.find(screen.frame().story.back().what) != std::string::npos);
+        EXPECT(ahead.told.contains(screen.frame().story.back().what));
     }
   }
 }

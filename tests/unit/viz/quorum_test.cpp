@@ -54,8 +54,7 @@ TEST_SUITE("quorum") {
       timeline.run_until(120'000);
       return build_frame(timeline).next;
     };
-    EXPECT(next_after(R"("wins_election": "votes >= 4")").find("votes: 3 of 4 needed") !=
-           std::string::npos);
+    EXPECT(next_after(R"("wins_election": "votes >= 4")").contains("votes: 3 of 4 needed"));
     EXPECT(next_after(R"("may_commit": "copies >= 4")")
                .find("S1 reaches 3 of 5, 4 needed: it commits nothing, but") == 0);
   }
@@ -110,9 +109,8 @@ TEST_SUITE("quorum") {
       if (frame.next.find(name) != 0) continue;  // the text is about a candidate then
       CAPTURE(frame.next);
       EXPECT(frame.next.find(name + " reaches 1 of 5, 3 needed: it ") == 0);
-      const bool passes =
-          frame.next.find("still counts servers that it heard from earlier") != std::string::npos;
-      const bool fails = frame.next.find("steps down when it checks its quorum") != std::string::npos;
+      const bool passes = frame.next.contains("still counts servers that it heard from earlier");
+      const bool fails = frame.next.contains("steps down when it checks its quorum");
       EXPECT(passes != fails);
       EXPECT(passes == (checks == 1));
     }

@@ -28,7 +28,7 @@ std::string sentence_in(const Rect* area, const std::vector<NotedText>& texts) {
   for (const NotedText& text : texts) {
     if (area != nullptr && area->contains(text.at) && overlap(*area, text.clip)) words += text.text + " ";
   }
-  std::replace(words.begin(), words.end(), '\n', ' ');
+  std::ranges::replace(words, '\n', ' ');
   return words;
 }
 

@@ -85,7 +85,7 @@ TEST_SUITE("reading") {
     text.replace(text.find("leaders == 2"), 12, "leaders == 4");
     const base::Status refused = teacher.app().reopen_lesson("week3.md", text);
     REQUIRE_FALSE(refused.ok());
-    EXPECT(refused.error().message.find("off: step 1 never ends") != std::string::npos);
+    EXPECT(refused.error().message.contains("off: step 1 never ends"));
     teacher.app().say(refused.error().message, true);
     teacher.draw(3);
     EXPECT(teacher.has("report.text"));
@@ -108,7 +108,7 @@ TEST_SUITE("reading") {
     const std::string bad = with_replaced(good, "max_term == 1", "max_term == 7");
     REQUIRE(teacher.app().open_text("week3.md", bad).ok());
     const std::string link = teacher.app().link_to_task(false);
-    EXPECT(findings().find("this is false: max_term == 7") != std::string::npos);
+    EXPECT(findings().contains("this is false: max_term == 7"));
     EXPECT(teacher.view("answer") == "1");
 
     // The check of the first version ends after the second was saved.
@@ -119,10 +119,10 @@ TEST_SUITE("reading") {
     const std::string warned = with_replaced(good, "**It is.**", "**It is.**\n\n[Try](?exercise=absent)");
     for (const bool is_new : {true, false}) {
       REQUIRE(teacher.app().reopen_lesson("week3.md", warned).ok());
-      EXPECT((findings().find("warning: ") != std::string::npos) == is_new);
+      EXPECT((findings().contains("warning: ")) == is_new);
     }
     teacher.go(link);
-    EXPECT(findings().find("this is false") != std::string::npos);
+    EXPECT(findings().contains("this is false"));
 
     REQUIRE(teacher.app().open_text("week3.md", good).ok());
     teacher.app().checked("No worker.");
@@ -162,7 +162,7 @@ TEST_SUITE("reading") {
     REQUIRE(teacher.app().open_text("long.md", text).ok());
     teacher.go("?lesson=long&answer=10");
     teacher.draw(10);
-    EXPECT(teacher.app().notice().find("step 1 never ends") != std::string::npos);
+    EXPECT(teacher.app().notice().contains("step 1 never ends"));
     EXPECT(teacher.card().title == "This run cannot be played.");
   }
 
@@ -173,7 +173,7 @@ TEST_SUITE("reading") {
     Asker teacher("?scenario=first_election&paused", {1280, 800}, host);
     const auto claims_copy = [&] {
       for (const NotedText& one : teacher.written()) {
-        if (one.text.find("Link copied") != std::string::npos) return true;
+        if (one.text.contains("Link copied")) return true;
       }
       return false;
     };
@@ -184,7 +184,7 @@ TEST_SUITE("reading") {
     teacher.app().workbench().open_popup("make_set");
     teacher.draw(4);
     teacher.push("lesson.long");
-    EXPECT(teacher.app().notice().find("too long for a link") != std::string::npos);
+    EXPECT(teacher.app().notice().contains("too long for a link"));
     teacher.click("set.copy");
     EXPECT((link.empty() && !claims_copy()));
 

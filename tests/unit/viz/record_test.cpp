@@ -58,8 +58,8 @@ std::size_t points_in_grading(StudentDevice& device, Asker& student) {
   student.go('?' + kGraded);
   if (!student.app().workbench().chrome().rounds.at(classroom::kStoryTask).has_work) return 0;
   const gradebook::GradeBook book = device.grades(student, '?' + kGraded);
-  return static_cast<std::size_t>(std::count_if(book.grades.begin(), book.grades.end(),
-                                                [](const auto& grade) { return grade.solved; }));
+  return static_cast<std::size_t>(
+      std::ranges::count_if(book.grades, [](const auto& grade) { return grade.solved; }));
 }
 
 // What the screen has promised a student for one turn.
@@ -213,8 +213,7 @@ class TwoTabs {
   }
 
   std::size_t points_of(const std::string& id) {
-    return static_cast<std::size_t>(std::count_if(model_[id].begin(), model_[id].end(),
-                                                  [](const ModelTurn& turn) { return turn.has_point; }));
+    return static_cast<std::size_t>(std::ranges::count_if(model_[id], &ModelTurn::has_point));
   }
 
   // The last student has done nothing.
@@ -435,8 +434,8 @@ TEST_SUITE("the student's record") {
       EXPECT(points_in_grading(device, student) == 2);
     }
     for (const std::string& text : damaged) {
-      EXPECT(std::count_if(device.store.begin(), device.store.end(),
-                           [&](const auto& stored) { return stored.second == text; }) == 1);
+      EXPECT(std::ranges::count_if(device.store,
+                                   [&](const auto& stored) { return stored.second == text; }) == 1);
     }
   }
 
@@ -471,7 +470,7 @@ TEST_SUITE("the student's record") {
         reloaded.go(address);
         press(reloaded, cmd::ChooseAnswer{i});
       }
-      return std::count_if(board.switches.begin(), board.switches.end(), [&](const lab::BoardSwitch& rule) {
+      return std::ranges::count_if(board.switches, [&](const lab::BoardSwitch& rule) {
         return chrome_of(reloaded).is_done(classroom::key_of_broken_rule(rule));
       });
     };
@@ -615,8 +614,8 @@ TEST_SUITE("the student's record") {
       student.go("?gallery");
       const std::vector<ScenarioInfo>& all = student.app().scenarios();
       const bool is_hers = std::string(id) == "ada";
-      EXPECT(std::any_of(all.begin(), all.end(),
-                         [](const auto& one) { return one.kind == ScenarioInfo::Kind::Kept; }) == is_hers);
+      EXPECT(std::ranges::any_of(
+                 all, [](const auto& one) { return one.kind == ScenarioInfo::Kind::Kept; }) == is_hers);
       student.key(ImGuiKey_Escape);
       EXPECT(student.app().resume(place) == is_hers);
     }

@@ -62,7 +62,7 @@ TEST_SUITE("reopening") {
     screen.play_on();
     const auto err = [](ReopenedScreen& player) {
       for (const char* button : {"Your term is now: 0", "Your vote: Grant", "Decide"}) player.use(button);
-      EXPECT(player.shown().find("0 of 1 right") != std::string::npos);
+      EXPECT(player.shown().contains("0 of 1 right"));
     };
     expect_reopened(screen, device, err);
     err(screen);
@@ -92,10 +92,10 @@ TEST_SUITE("reopening") {
     harm.run->cluster.members = 1;  // the player's server is not in this run
     screen.app().searched(to_json(harm), true);
     screen.draw(3);
-    REQUIRE(screen.shown().find("This is another run") != std::string::npos);
+    REQUIRE(screen.shown().contains("This is another run"));
     expect_reopened(screen, device, [&](ReopenedScreen& again) {
       again.use("Back to the game");
-      EXPECT(again.shown().find("0 of 1 right") != std::string::npos);
+      EXPECT(again.shown().contains("0 of 1 right"));
     });
   }
 
@@ -104,7 +104,7 @@ TEST_SUITE("reopening") {
     ReopenedScreen screen(device);
     device.open(screen, "?scenario=leader_crash&paused&nonstop");
     screen.order(cmd::ShowCounterexample{raft::Bug::SecondVote});
-    REQUIRE(screen.shown().find("B violates") != std::string::npos);
+    REQUIRE(screen.shown().contains("B violates"));
     expect_reopened(screen, device, [](ReopenedScreen& again) {
       again.use("My cluster");
       again.draw(3);

@@ -41,7 +41,7 @@ TEST_SUITE("repair exercises") {
 
       REQUIRE(student.app().open_exercise("repair_up_to_date").ok());
       student.draw(3);
-      EXPECT(student.words_in("card.field").find("copies") == std::string::npos);
+      EXPECT(!student.words_in("card.field").contains("copies"));
     }
   }
 
@@ -56,7 +56,7 @@ TEST_SUITE("repair exercises") {
       student.play_until(exercise.scenario.end_us());
       EXPECT_FALSE(student.frame().broken.empty());
       for (const lab::StoryLine& line : student.frame().story)
-        EXPECT((line.what + line.why + line.rule).find(standard) == std::string::npos);
+        EXPECT(!(line.what + line.why + line.rule).contains(standard));
       EXPECT_FALSE(student.has("tab.rules"));
       student.fill_in("Your expression", standard);
       student.use("Check");

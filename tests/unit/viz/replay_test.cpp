@@ -89,7 +89,7 @@ TEST_SUITE("replays") {
       EXPECT(viewer.frame().time_us == 899'000);
       viewer.draw(3);
       EXPECT(viewer.app().title() == "Write x=2, crash S2");
-      EXPECT(viewer.read(Area::TopBar).find("Write x=2, crash S2") != std::string::npos);
+      EXPECT(viewer.read(Area::TopBar).contains("Write x=2, crash S2"));
       for (const bool by_keyboard : {true, false}) {
         EXPECT(viewer.frame().time_us < kFirstActionUs);
         EXPECT(viewer.app().workbench().playback().speed() == kAutoSpeed);
@@ -97,7 +97,7 @@ TEST_SUITE("replays") {
         bool tells_of_crash = false;
         for (int frames = 0; frames < 600 && viewer.view("playing") == "true"; ++frames) {
           viewer.draw(1, 0.1);
-          tells_of_crash |= viewer.sentence_in("caption.what").find("S2 crashes") != std::string::npos;
+          tells_of_crash |= viewer.sentence_in("caption.what").contains("S2 crashes");
         }
         viewer.draw(3);
         EXPECT(tells_of_crash);
@@ -179,7 +179,7 @@ TEST_SUITE("replays") {
     sender.tell_story();
     sender.open_share_menu();
     const std::vector<std::string> all = sender.regions();
-    EXPECT(std::count_if(all.begin(), all.end(), [](const std::string& name) {
+    EXPECT(std::ranges::count_if(all, [](const std::string& name) {
              return name.starts_with("share.") && name != "share.title";
            }) == 5);
     sender.key(ImGuiKey_Tab);
@@ -247,7 +247,7 @@ TEST_SUITE("replays") {
     ReplaySender sender(shared);
     sender.tell_story();
     sender.share("film");
-    EXPECT(shared.filmed.find("&t=1100000&paused&server=S2") != std::string::npos);
+    EXPECT(shared.filmed.contains("&t=1100000&paused&server=S2"));
     EXPECT(shared.filmed.ends_with("&from=899000"));
     CaptureOptions capture{.from_us = 899'000, .to_us = 1'100'000};
     set_view(capture, shared.filmed);

@@ -35,7 +35,7 @@ void expect_seats_apart(const RingRoom& room, const RingLayout& ring) {
       EXPECT(length(other.at - seat.at) >= 2 * ring.radius);
       others.push_back(plate_of(other, ring.radius, room.plate));
     }
-    EXPECT(std::none_of(others.begin(), others.end(), [&](const Rect& box) {
+    EXPECT(std::ranges::none_of(others, [&](const Rect& box) {
       return !box.empty() && (distance_to(seat.at, box) < reach || (!plate.empty() && overlap(plate, box)));
     }));
   }
@@ -64,7 +64,7 @@ bool can_be_walled(const std::vector<int>& seated, int outer) {
     if (seated[i] != outer && seated[i] != seated[(i + 1) % seated.size()])
       ++arcs.at(static_cast<std::size_t>(seated[i]));
   }
-  return *std::max_element(arcs.begin(), arcs.end()) <= 1;
+  return *std::ranges::max_element(arcs) <= 1;
 }
 
 std::size_t count_moved(const std::vector<int>& group) {
@@ -77,7 +77,7 @@ std::size_t count_moved(const std::vector<int>& group) {
 // Tries every order.
 std::size_t fewest_moves(const std::vector<int>& group) {
   std::vector<int> seated = group;
-  std::sort(seated.begin(), seated.end());
+  std::ranges::sort(seated);
   const int outer = outer_group(group);
   std::size_t fewest = group.size();
   do {
@@ -169,7 +169,7 @@ TEST_SUITE("ring layout") {
       const auto groups = static_cast<int>(round % 3 == 0 ? prng.between(2, servers) : 2);
       const std::vector<int> group = groups_by_seat(random_groups(prng, servers, groups));
       INFO(area.w, " px: ", groups_in_words(group));
-      REQUIRE(std::count(group.begin(), group.end(), -1) == 0);
+      REQUIRE(!std::ranges::contains(group, -1));
       const RingLayout ring = lay_out_ring(room_with_buttons(area, group.size()));
       std::vector<Vec2> at;
       for (const Seat& seat : ring.seats) at.push_back(seat.at);

@@ -199,11 +199,10 @@ TEST_SUITE("the stage in a room") {
     REQUIRE(entries.size() == 2);
     const std::size_t bytes = entries[0].data.size() + entries[1].data.size();
     EXPECT((bytes <= 90 && bytes + entries[1].data.size() > 90));
-    EXPECT(student.words_in("stage.figure").find(std::to_string(bytes) + " of 90 bytes") !=
-           std::string::npos);
+    EXPECT(student.words_in("stage.figure").contains(std::to_string(bytes) + " of 90 bytes"));
     EXPECT(student.has("uncommitted.limit"));
     student.go("?answer=uncommitted-limit&without&step=4");
-    EXPECT(student.words_in("stage.figure").find("no limit") != std::string::npos);
+    EXPECT(student.words_in("stage.figure").contains("no limit"));
     EXPECT_FALSE(student.has("uncommitted.limit"));
   }
 
@@ -215,8 +214,8 @@ TEST_SUITE("the stage in a room") {
       EXPECT(student.has("compaction.lit." + std::to_string(step)));
       const bool has_first_file = student.frame().members[0].storage.log->disk.exists("00000001.wal");
       EXPECT(has_first_file == (step < 3));
-      EXPECT((student.words_in("stage").find("memory: 1–") != std::string::npos) == (step < 2));
-      EXPECT((student.words_in("stage").find("disk: 1–") != std::string::npos) == has_first_file);
+      EXPECT((student.words_in("stage").contains("memory: 1–")) == (step < 2));
+      EXPECT((student.words_in("stage").contains("disk: 1–")) == has_first_file);
     }
   }
 
@@ -224,7 +223,7 @@ TEST_SUITE("the stage in a room") {
     const lab::Answer& answer = *classroom::find_answer("granting-a-vote").answer;
     Asker student("?answer=granting-a-vote&without&step=" +
                   std::to_string(answer.run->variants[1].steps.size()));
-    EXPECT(student.words_in("replaced.3.1").find("missing") != std::string::npos);
+    EXPECT(student.words_in("replaced.3.1").contains("missing"));
   }
 }
 

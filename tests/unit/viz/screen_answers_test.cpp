@@ -30,8 +30,7 @@ std::vector<const lab::Chapter*> all_chapters() {
 }
 
 bool has_lost_entry(const Frame& frame) {
-  return std::any_of(frame.members.begin(), frame.members.end(),
-                     [](const MemberView& one) { return !one.harm.lost.empty(); });
+  return std::ranges::any_of(frame.members, [](const MemberView& one) { return !one.harm.lost.empty(); });
 }
 
 }  // namespace
@@ -233,7 +232,7 @@ TEST_SUITE("answers on the screen") {
       EXPECT(student.element(Listed::Role::Heading, "Closest questions") != nullptr);
       EXPECT_FALSE(student.has("palette.notice"));
       const std::string& title = search::find(question).at(0).item->title;
-      EXPECT(student.words_in("palette.text").find(title) != std::string::npos);
+      EXPECT(student.words_in("palette.text").contains(title));
       student.proofread();
     }
   }
@@ -368,10 +367,10 @@ TEST_SUITE("answers on the screen") {
     student.click("answer.laboratory");
     student.app().act(about(sim::Command::Kind::Crash, raft::NodeId(1)));
     student.draw(3);
-    EXPECT(student.view("notice").find("choose Time out") != std::string::npos);
+    EXPECT(student.view("notice").contains("choose Time out"));
     const auto plan = measure::plan_of({.scenario = student.app().workbench().timeline().scenario()});
     REQUIRE(plan.ok());
-    EXPECT(measure::caveats_of(*plan, 0).find("as in staged runs") != std::string::npos);
+    EXPECT(measure::caveats_of(*plan, 0).contains("as in staged runs"));
   }
 
   TEST_CASE(
@@ -454,7 +453,7 @@ TEST_SUITE("answers on the screen") {
 
   TEST_CASE("the table of a moment has its crashed servers") {
     Asker student("?answer=figure-8&step=5");
-    EXPECT(link_to_logs(student.frame()).find(".crashed") != std::string::npos);
+    EXPECT(link_to_logs(student.frame()).contains(".crashed"));
   }
 
   TEST_CASE("a question does not close a lesson or an exercise") {
@@ -505,10 +504,10 @@ TEST_SUITE("answers on the screen") {
     student.go("?scenario=new_cluster&paused&setting=pre_vote");
     EXPECT(student.has("settings.pre_vote"));
     student.go("?answer=figure-8&step=9");
-    EXPECT(student.view("notice").find("step: expected 1 to 6") != std::string::npos);
+    EXPECT(student.view("notice").contains("step: expected 1 to 6"));
     const base::Status refused = student.app().open_link("?answer=longest-lag");
     REQUIRE_FALSE(refused.ok());
-    EXPECT(refused.error().message.find("longest-log") != std::string::npos);
+    EXPECT(refused.error().message.contains("longest-log"));
   }
 
   TEST_CASE("a worksheet's link plays the same run, and does not tell its outcome") {
@@ -527,8 +526,7 @@ TEST_SUITE("answers on the screen") {
     Asker asker("?answer=pre-vote-deadlock");
     asker.app().steer(cmd::SeekTime{2'000'000});
     asker.draw(3);
-    EXPECT(to_json(asker.frame()).find("S1 adopts term 3 from S2's rejection of its PreVote.") !=
-           std::string::npos);
+    EXPECT(to_json(asker.frame()).contains("S1 adopts term 3 from S2's rejection of its PreVote."));
   }
 
   TEST_CASE("on a phone, no callout hides the rejection that an answer is about") {
@@ -536,8 +534,8 @@ TEST_SUITE("answers on the screen") {
     asker.app().set_reduced_motion(false);
     asker.draw(60);
     const auto& messages = asker.frame().messages;
-    const auto rejection = std::find_if(messages.begin(), messages.end(),
-                                        [](const MessageView& one) { return one.message.reject; });
+    const auto rejection =
+        std::ranges::find_if(messages, [](const MessageView& one) { return one.message.reject; });
     REQUIRE(rejection != messages.end());
     const Vec2 at = asker.region("message." + std::to_string(rejection->id)).center();
     for (const std::string& name : asker.regions()) {

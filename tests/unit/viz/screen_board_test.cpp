@@ -146,7 +146,7 @@ TEST_SUITE("the open board on the screen") {
       EXPECT(reader.card().puzzle->made.size() == 4);
       reader.push("card.give_up");
       EXPECT(reader.view("answer") == "invent-done");
-      EXPECT(reader.sentence_in("record.rules").find(": 1 of 7 ") != std::string::npos);
+      EXPECT(reader.sentence_in("record.rules").contains(": 1 of 7 "));
     }
   }
 
@@ -171,7 +171,7 @@ TEST_SUITE("the open board on the screen") {
     reader.push("card.back");
     EXPECT(reader.card().title == "Make Raft lose x=1. Every move is allowed.");
     reader.push("card.give_up");
-    EXPECT(reader.sentence_in("record.rules").find(": 0 of 7 ") != std::string::npos);
+    EXPECT(reader.sentence_in("record.rules").contains(": 0 of 7 "));
   }
 
   TEST_CASE("a dare hides the attack, and a stranger gets some context and a way to round 1") {
@@ -180,7 +180,7 @@ TEST_SUITE("the open board on the screen") {
       reader.play("isolate.S1-put.S1-timeout.S3");
       reader.push("card.dare");
     }
-    EXPECT(BoardPlayer::shared().find("isolate") == std::string::npos);
+    EXPECT(!BoardPlayer::shared().contains("isolate"));
     BoardPlayer stranger(BoardPlayer::shared());
     EXPECT(stranger.card().title == "With one rule off, a friend broke this in 3 moves. Can you?");
     EXPECT(stranger.card().verdict.starts_with("Raft's leader copies each write"));
@@ -296,7 +296,7 @@ TEST_SUITE("the open board on the screen") {
       for (int i = 0; i < 9; ++i) link += "-put.S1";
       BoardPlayer reader(link, size);
       reader.draw(3);
-      EXPECT(reader.words_in("lit.2.1").find("x=1") != std::string::npos);
+      EXPECT(reader.words_in("lit.2.1").contains("x=1"));
       EXPECT(reader.region("lit.2.1").x > reader.region("member.2").center().x);
     }
   }

@@ -28,9 +28,9 @@ TEST_SUITE("cards") {
     EXPECT_FALSE(screen.has("panel.story"));
     screen.key(ImGuiKey_Enter);
     screen.play_on();
-    EXPECT(screen.view("card").find("2 of 7") != std::string::npos);
+    EXPECT(screen.view("card").contains("2 of 7"));
     screen.click("card.back");
-    EXPECT(screen.view("card").find("1 of 7") != std::string::npos);
+    EXPECT(screen.view("card").contains("1 of 7"));
     screen.click("card.leave");
     EXPECT_FALSE(screen.app().is_led());
     EXPECT(screen.has("panel.story"));
@@ -62,11 +62,11 @@ TEST_SUITE("cards") {
       screen.click("card.next");
       screen.play_on();
       const std::vector<NotedText> all = screen.written();
-      EXPECT(std::count_if(all.begin(), all.end(),
-                           [&](const NotedText& one) { return one.text.starts_with(stop[1]); }) == 1);
+      EXPECT(std::ranges::count_if(
+                 all, [&](const NotedText& one) { return one.text.starts_with(stop[1]); }) == 1);
       EXPECT(screen.words_in("stage.line").starts_with(stop[0]));
       for (const char* panel : {"panel.card", "panel.caption"})
-        EXPECT(screen.words_in(panel).find("Before") == std::string::npos);
+        EXPECT(!screen.words_in(panel).contains("Before"));
     }
   }
 
@@ -98,9 +98,9 @@ TEST_SUITE("cards") {
     student.click("settings.pre_vote");
     student.play_on();
     student.draw();
-    EXPECT(student.words_in("side.heading").find("PreVote off") != std::string::npos);
-    EXPECT(student.words_in("b.side.heading").find("PreVote on") != std::string::npos);
-    EXPECT(student.words_in("panel.card").find("In B, only a question") != std::string::npos);
+    EXPECT(student.words_in("side.heading").contains("PreVote off"));
+    EXPECT(student.words_in("b.side.heading").contains("PreVote on"));
+    EXPECT(student.words_in("panel.card").contains("In B, only a question"));
     EXPECT_FALSE(overlap(student.region("panel.card").inset(1, 1), student.region("b.stage")));
     take_step(student);
     const std::string step = student.view("card");
@@ -112,15 +112,15 @@ TEST_SUITE("cards") {
     REQUIRE(student.app().resume(0));
     student.draw(3);
     EXPECT(student.view("card") == step);
-    EXPECT(student.words_in("b.side.heading").find("PreVote on") != std::string::npos);
+    EXPECT(student.words_in("b.side.heading").contains("PreVote on"));
 
     take_step(student);  // heals both
-    EXPECT(student.words_in("b.stage").find("minority") == std::string::npos);
+    EXPECT(!student.words_in("b.stage").contains("minority"));
     take_step(student);
     EXPECT(student.view("compares") == "false");
     take_step(student);
     student.click("settings.check_quorum");
-    EXPECT(student.words_in("b.side.heading").find("CheckQuorum on") != std::string::npos);
+    EXPECT(student.words_in("b.side.heading").contains("CheckQuorum on"));
   }
 
   TEST_CASE("a crash at an automatic pause makes no branch, however long the pictures take") {
@@ -133,7 +133,7 @@ TEST_SUITE("cards") {
       screen.key(ImGuiKey_C);
       EXPECT(screen.frame().members[1].process == Process::Crashed);
       EXPECT(screen.frame().branches.size() == 1);
-      EXPECT(screen.app().notice().find("branch") == std::string::npos);
+      EXPECT(!screen.app().notice().contains("branch"));
     }
   }
 

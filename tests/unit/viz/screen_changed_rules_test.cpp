@@ -71,7 +71,7 @@ TEST_SUITE("changed rules") {
       EXPECT_FALSE(screen.frame().broken.empty());
       EXPECT(screen.has("panel.rules"));
       user.press("rules.verdict.compare");
-      EXPECT(screen.read(Area::Card).find("B violates") != std::string::npos);
+      EXPECT(screen.read(Area::Card).contains("B violates"));
       EXPECT(screen.frame().broken.empty());
     }
   }
@@ -90,8 +90,8 @@ TEST_SUITE("changed rules") {
       EXPECT(user.rule("up_to_date") == "lastLogIndex >= myLastIndex");
       EXPECT(lab::setting_differences(lab::with_paper_rules(*screen.frame().cluster), lab::paper_cluster())
                  .empty());
-      EXPECT(screen.view("other_run").find('A') != std::string::npos);
-      EXPECT(screen.view("view").find("measure") != std::string::npos);
+      EXPECT(screen.view("other_run").contains('A'));
+      EXPECT(screen.view("view").contains("measure"));
       screen.app().steer(cmd::Undo{});
       screen.draw(4);
       EXPECT(screen.frame().scenario_title != "New cluster");
@@ -115,7 +115,7 @@ TEST_SUITE("changed rules") {
     user.press("rules.verdict.compare");
     user.screen.key(ImGuiKey_End);
     user.screen.draw(8);
-    EXPECT(user.screen.words_in("panel.timeline").find(" in B, but ") != std::string::npos);
+    EXPECT(user.screen.words_in("panel.timeline").contains(" in B, but "));
   }
 
   TEST_CASE("a long rule is shown in full, and its verdict leads to the guilty rule") {
@@ -124,7 +124,7 @@ TEST_SUITE("changed rules") {
     const std::string typed =
         "lastLogTerm > myLastTerm or lastLogTerm >= myLastTerm and lastLogIndex >= myLastIndex";
     user.type(typed);
-    EXPECT(user.screen.words_in("rules.editor.typed").find(typed) != std::string::npos);
+    EXPECT(user.screen.words_in("rules.editor.typed").contains(typed));
     user.answer();
     user.press("rules.verdict.edit.may_vote");
     user.press("rules.editor.restore");
@@ -175,7 +175,7 @@ TEST_SUITE("changed rules") {
     user.type("lastLogIndex >= myLastIndx");
     EXPECT(user.rule("up_to_date") == "paper");
     EXPECT(user.screen.has("rules.editor.marked"));
-    EXPECT(user.screen.words_in("rules.editor.mistake").find("lastLogTerm") != std::string::npos);
+    EXPECT(user.screen.words_in("rules.editor.mistake").contains("lastLogTerm"));
     user.type("lastLogTerm >= myLastTerm");
     EXPECT(user.rule("up_to_date") == "lastLogTerm >= myLastTerm");
     EXPECT_FALSE(user.screen.has("rules.editor.mistake"));
@@ -186,7 +186,7 @@ TEST_SUITE("changed rules") {
     EXPECT_FALSE(user.screen.has("rules.editor.in_force"));
     user.screen.app().seek(300'000);
     user.screen.draw(3);
-    EXPECT(user.screen.words_in("rules.editor.at").find("0 >= 0") != std::string::npos);
+    EXPECT(user.screen.words_in("rules.editor.at").contains("0 >= 0"));
     user.press("rules.editor.restore");
     EXPECT(user.screen.frame().cluster->changed_rules == nullptr);
     EXPECT(user.requests.back().empty());  // ends the search
@@ -200,7 +200,7 @@ TEST_SUITE("changed rules") {
     RuleChanger user("leader_crash");
     user.press("rules.try.3");
     EXPECT(user.rule("dialect") == "paper");
-    EXPECT(user.screen.app().notice().find("now follows the paper") != std::string::npos);
+    EXPECT(user.screen.app().notice().contains("now follows the paper"));
   }
 
   TEST_CASE("every rule has an editor, and finding nothing is never called safe") {
@@ -216,7 +216,7 @@ TEST_SUITE("changed rules") {
       if (rule.condition == raft::Condition::ResetsTimer) {
         user.answer({.harm_steps = 1000, .progress_runs = 1, .states = 0});
         EXPECT(user.screen.words_in("rules.verdict.headline") == "No violation found.\n");
-        EXPECT(user.screen.words_in("panel.side").find("safe") == std::string::npos);
+        EXPECT(!user.screen.words_in("panel.side").contains("safe"));
       }
       user.press("rules.editor.restore");
     }

@@ -34,7 +34,7 @@ class CodeReader : public Screen {
     push("code.run");
   }
   bool reads(const std::string& words) {
-    return read(app().ui().narrow() ? Area::Dock : Area::Code).find(words) != std::string::npos;
+    return read(app().ui().narrow() ? Area::Dock : Area::Code).contains(words);
   }
   void proofread() {
     for (const std::string& fault : text_faults(written())) EXPECT_MESSAGE(fault.empty(), fault);
@@ -138,7 +138,7 @@ TEST_SUITE("code tab") {
         reader.proofread();
       }
       reader.show("nothing");
-      EXPECT(reader.view("notice").find("No rule, topic or function") != std::string::npos);
+      EXPECT(reader.view("notice").contains("No rule, topic or function"));
     }
   }
 
@@ -199,8 +199,7 @@ TEST_SUITE("code tab") {
       for (const CodeRow& row : code_rows({&file}, kColumns, false)) {
         for (const CodeSpan& span : row.spans) {
           shown += span.text;
-          const auto ascii = std::count_if(span.text.begin(), span.text.end(),
-                                           [](char c) { return c >= ' ' && c <= '~'; });
+          const auto ascii = std::ranges::count_if(span.text, [](char c) { return c >= ' ' && c <= '~'; });
           if (span.column + static_cast<std::size_t>(ascii) > kColumns)
             DOCTEST_FAIL_CHECK(file.name, ": ", span.text);
         }

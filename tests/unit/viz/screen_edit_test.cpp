@@ -81,7 +81,7 @@ TEST_SUITE("editing") {
     Editing editing;
     const std::string words = editing.words_in("panel.timeline");
     for (const char* label : {"write x=1", "crash the leader", "heal all: nothing is cut"})
-      EXPECT_MESSAGE(words.find(label) != std::string::npos, words);
+      EXPECT_MESSAGE(words.contains(label), words);
     editing.go_to(1'300'000);
     EXPECT(editing.label(1) == "crash the leader (" + sim::name(editing.action(1).node) + ")");
   }
@@ -145,8 +145,7 @@ TEST_SUITE("editing") {
     screen.enter("name", "Who voted?");
     screen.click("form.do");
     const auto moments = screen.app().workbench().timeline().scenario().moments;
-    EXPECT(std::count_if(moments.begin(), moments.end(),
-                         [](const auto& one) { return one.say == "Who voted?"; }) == 1);
+    EXPECT(std::ranges::count_if(moments, [](const auto& one) { return one.say == "Who voted?"; }) == 1);
   }
 
   TEST_CASE("a form refuses a wrong time in place, and the saved file plays what the screen shows") {

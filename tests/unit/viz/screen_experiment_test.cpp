@@ -49,9 +49,7 @@ struct Experimenter {
     if (screen.has("experiment.question.own")) screen.key(ImGuiKey_Escape);
   }
   std::string words(const std::string& region) { return screen.words_in(region); }
-  bool says(const std::string& region, const std::string& part) {
-    return words(region).find(part) != std::string::npos;
-  }
+  bool says(const std::string& region, const std::string& part) { return words(region).contains(part); }
   void write(const std::string& field, const std::string& text) {
     screen.app().ui().write(field, text);
     screen.draw(3);
@@ -164,7 +162,7 @@ TEST_CASE("experiment: rows and metrics change the sentence without new runs") {
   one.screen.click("experiment.metric.write");
   EXPECT(one.says("experiment.sentence", "write outages"));
   EXPECT(one.table.starts_with("Until a write commits\t"));
-  EXPECT(std::count(one.table.begin(), one.table.end(), '\n') == 2);
+  EXPECT(std::ranges::count(one.table, '\n') == 2);
   EXPECT(one.runs.plan == nullptr);
 }
 
@@ -209,7 +207,7 @@ TEST_CASE("experiment: violations stand above the answer, even those of another 
     EXPECT(one.says("experiment.violations", "Unsafe with"));
     EXPECT(one.screen.region("experiment.violations").y < one.screen.region("experiment.sentence").y);
     EXPECT(one.says("experiment.assumptions", "Assumes 5 servers"));
-    EXPECT(one.table.find("(unsafe in ") != std::string::npos);
+    EXPECT(one.table.contains("(unsafe in "));
     one.screen.click("experiment.violation");
     EXPECT(one.screen.has("run.back"));
   }
@@ -312,7 +310,7 @@ TEST_CASE("experiment: its files have the module's numbers, and its file and its
   const base::Status refused =
       one.screen.app().open_text("bad.json", R"({"experiment": 1, "question": "failovr"})");
   REQUIRE(!refused.ok());
-  EXPECT(refused.error().message.find("bad.json") != std::string::npos);
+  EXPECT(refused.error().message.contains("bad.json"));
 }
 
 TEST_CASE("experiment: exercises offer theirs, get the student back, and judge the answer at once") {
@@ -328,7 +326,7 @@ TEST_CASE("experiment: exercises offer theirs, get the student back, and judge t
     EXPECT(one.says("experiment.back", "Back to the exercise"));
     one.screen.click("experiment.back");
     one.screen.click("card.choice.0");
-    EXPECT(one.screen.read(Area::Card).find("(chosen)") == std::string::npos);
+    EXPECT(!one.screen.read(Area::Card).contains("(chosen)"));
     EXPECT(one.screen.has("card.verdict"));
   }
   EXPECT(count >= 3);

@@ -151,7 +151,7 @@ TEST_SUITE("layout") {
       screen.app().seek(6'000'000);
       screen.draw(3);
       EXPECT(side_panel(screen) == "properties");
-      EXPECT(screen.words_in("properties").find(screen.frame().broken.front().why) != std::string::npos);
+      EXPECT(screen.words_in("properties").contains(screen.frame().broken.front().why));
       screen.click("tab.story");
       EXPECT(side_panel(screen) == "story");
       EXPECT(screen.words_in("safety") == "violated\n");
@@ -221,7 +221,7 @@ TEST_SUITE("layout") {
     REQUIRE(screen.app().open_link("?answer=invent-commit&moves=").ok());
     screen.draw(3);
     EXPECT(screen.region("stage").h > screen.region("panel.card").h + 100);
-    EXPECT(screen.words_in("stage").find("follower") != std::string::npos);
+    EXPECT(screen.words_in("stage").contains("follower"));
   }
 
   TEST_CASE("in presentation mode the stage has 65 % of the screen, with the logs and a caption") {
@@ -365,7 +365,7 @@ TEST_SUITE("layout") {
   TEST_CASE("the timeline does not round its end to a time before the clock") {
     Screen screen;
     open_paused(screen, "new_cluster", 710'000);
-    EXPECT(screen.words_in("panel.timeline").find("0.75 s") != std::string::npos);
+    EXPECT(screen.words_in("panel.timeline").contains("0.75 s"));
   }
 
   TEST_CASE("a link to an unknown scenario points to the gallery, and lists no names") {
@@ -408,7 +408,7 @@ TEST_SUITE("layout") {
         CAPTURE(address);
         Screen reader(size);
         open_address(reader, address);
-        if (address.find("set=") != std::string::npos) {
+        if (address.contains("set=")) {
           reader.click("scenarios");
           EXPECT(reader.has("exercise.split_vote"));
           reader.key(ImGuiKey_Escape);

@@ -58,9 +58,8 @@ TEST_SUITE("links") {
     // Nothing is drawn after the notice.
     const Rect notice = phone.region("notice").inset(-2, -2);
     const ImVector<ImDrawVert>& last = ImGui::GetDrawData()->CmdLists.back()->VtxBuffer;
-    EXPECT(std::all_of(last.begin(), last.end(), [&](const ImDrawVert& vertex) {
-      return notice.contains({vertex.pos.x, vertex.pos.y});
-    }));
+    EXPECT(std::ranges::all_of(
+        last, [&](const ImDrawVert& vertex) { return notice.contains({vertex.pos.x, vertex.pos.y}); }));
   }
 
   TEST_CASE("a friend sees the same tab and the same selection; a link without any stays short") {
@@ -74,7 +73,7 @@ TEST_SUITE("links") {
     const auto opens_alike = [&](const std::string& query) {
       screen.share();
       INFO(link);
-      EXPECT(link.find(query) != std::string::npos);
+      EXPECT(link.contains(query));
       {
         Screen friends;
         REQUIRE(friends.app().open_link(link).ok());
@@ -140,7 +139,7 @@ TEST_SUITE("links") {
       CAPTURE(card);
       for (const std::string& words : {leader + " leads.", std::string(" has crashed."),
                                        std::string("A client is waiting. What happens next?")})
-        EXPECT(card.find(words) != std::string::npos);
+        EXPECT(card.contains(words));
       friends.click(button);
       const bool plays = button == std::string("card.next");
       EXPECT(friends.view("playing") == (plays ? "true" : "false"));
@@ -164,7 +163,7 @@ TEST_SUITE("links") {
       const auto friends = std::make_unique<Screen>();
       REQUIRE(friends->app().open_link(link).ok());
       friends->draw(3);
-      EXPECT(friends->view("card").find(card) != std::string::npos);
+      EXPECT(friends->view("card").contains(card));
       EXPECT(friends->frame().event == 0);
       EXPECT(friends->view("scenario") == scenario);
     };
@@ -204,20 +203,20 @@ TEST_SUITE("links") {
     REQUIRE(screen.app().open_link(address + "&tab=dsik&server=S2").ok());
     EXPECT(screen.view("tab") == "metrics");
     EXPECT(screen.view("selected") == "2");
-    EXPECT(screen.app().notice().find("tab: expected one of logs, ") != std::string::npos);
-    EXPECT(screen.app().notice().find("got \"dsik\"") != std::string::npos);
+    EXPECT(screen.app().notice().contains("tab: expected one of logs, "));
+    EXPECT(screen.app().notice().contains("got \"dsik\""));
     for (const char* wrong : {"server=S9", "server=", "link=S1", "link=S1-S1", "entry=0", "message=x"}) {
       INFO(wrong);
       screen.app().say("", false);
       screen.app().look_as(wrong);
-      EXPECT(screen.app().notice().find("expected") != std::string::npos);
+      EXPECT(screen.app().notice().contains("expected"));
       EXPECT(screen.view("selected") == "2");
     }
     REQUIRE(screen.app().open_link("?scenario=first_election&t=1.25s&paused").ok());
     screen.draw(3);
     EXPECT(screen.frame().time_us == 1'250'000);
     REQUIRE(screen.app().open_link("?scenario=first_election&t=soon").ok());
-    EXPECT(screen.app().notice().find("got \"soon\"") != std::string::npos);
+    EXPECT(screen.app().notice().contains("got \"soon\""));
     EXPECT_FALSE(screen.app().open_link("?scenario=nothing_of_the_kind").ok());
   }
 

@@ -36,7 +36,7 @@ struct LogScreen : Screen {
   }
   bool notes(int server, const std::string& words) {
     const std::string name = "logs.note." + std::to_string(server);
-    return has(name) && words_in(name).find(words) != std::string::npos;
+    return has(name) && words_in(name).contains(words);
   }
 };
 

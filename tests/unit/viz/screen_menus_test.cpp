@@ -102,7 +102,7 @@ TEST_SUITE("menus") {
         "isolate", [&] { menus.choose(name, "isolate"); },
         [&] {
           const auto& islands = menus.frame().islands;
-          return std::find(islands.begin(), islands.end(), alone) != islands.end();
+          return std::ranges::contains(islands, alone);
         });
   }
 
@@ -153,7 +153,7 @@ TEST_SUITE("menus") {
       const std::string row = std::string("client.") + name;
       const auto asked = [&, words = text] {
         const auto& requests = menus.frame().requests;
-        return requests.size() == before + 1 && requests.back().text.find(words) != std::string::npos;
+        return requests.size() == before + 1 && requests.back().text.contains(words);
       };
       menus.does(row, [&] { menus.choose_by_button("act.ask", row); }, asked);
       menus.does("client: " + row, [&] { menus.choose("client", row); }, asked);
@@ -169,7 +169,7 @@ TEST_SUITE("menus") {
     const auto halfway = [&]() -> const MessageView* {
       const auto& all = menus.frame().messages;
       for (const MessageView& one : all) {
-        const auto beside = std::count_if(all.begin(), all.end(), [&](const MessageView& other) {
+        const auto beside = std::ranges::count_if(all, [&](const MessageView& other) {
           return other.message.from == one.message.from && other.message.to == one.message.to;
         });
         if (!one.doomed && beside == 1 && one.travelled > 0.3 && one.travelled < 0.7) return &one;

@@ -34,9 +34,8 @@ struct Moments : Screen {
   }
   bool at_mark(lab::Mark::Kind kind) const {
     const auto& marks = frame().marks;
-    return std::any_of(marks.begin(), marks.end(), [&](const lab::Mark& mark) {
-      return mark.kind == kind && mark.event == frame().event;
-    });
+    return std::ranges::any_of(
+        marks, [&](const lab::Mark& mark) { return mark.kind == kind && mark.event == frame().event; });
   }
   raft::Index commit() const {
     raft::Index most;
@@ -45,7 +44,7 @@ struct Moments : Screen {
   }
   const PropertyView* broken() const {
     const auto& all = frame().properties;
-    const auto found = std::find_if(all.begin(), all.end(), [](const auto& p) { return !p.holds; });
+    const auto found = std::ranges::find_if(all, [](const auto& p) { return !p.holds; });
     return found == all.end() ? nullptr : &*found;
   }
 };
@@ -168,7 +167,7 @@ TEST_SUITE("moments") {
       if (!screen.has("gallery.field")) screen.key(ImGuiKey_G);
       screen.click("gallery.field");
       std::string words = name;
-      std::replace(words.begin(), words.end(), '_', ' ');
+      std::ranges::replace(words, '_', ' ');
       screen.type(words);
       EXPECT(screen.view("search") == words);
       screen.click(std::string("scenario.") + name);

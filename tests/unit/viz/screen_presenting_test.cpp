@@ -45,9 +45,7 @@ TEST_SUITE("presentation mode") {
           if (!answer.run) continue;
           INFO(answer.id, " at ", size.x);
           teacher.go("?answer=" + answer.id);
-          const auto tells_answer = [&] {
-            return teacher.read(Area::Card).find(answer.lead) != std::string::npos;
-          };
+          const auto tells_answer = [&] { return teacher.read(Area::Card).contains(answer.lead); };
           std::set<std::size_t> played{variant_shown(teacher)};
           for (int presses = 0; presses < 40 && !teacher.card().finishes; ++presses) {
             EXPECT_FALSE(tells_answer());
@@ -99,8 +97,7 @@ TEST_SUITE("presentation mode") {
           return one.says == words && one.mark == Card::Choice::Mark::Chosen;
         };
         for (std::size_t i = 0; i < count; ++i) {
-          if (std::none_of(teacher.card().choices.begin(), teacher.card().choices.end(), is_lit))
-            teacher.key(ImGuiKey_PageUp);
+          if (std::ranges::none_of(teacher.card().choices, is_lit)) teacher.key(ImGuiKey_PageUp);
         }
         play_on();
       };
@@ -111,7 +108,7 @@ TEST_SUITE("presentation mode") {
       const auto rank = [&](const lab::AnswerVariant* one) {
         return std::pair(one == &right, one->first_answer);
       };
-      std::stable_sort(options.begin(), options.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
+      std::ranges::stable_sort(options, [&](auto* a, auto* b) { return rank(a) < rank(b); });
       for (const lab::AnswerVariant* option : options) {
         if (!option->first_answer.empty() && teacher.card().verdict != round.run->second_question)
           choose(option->first_answer);
@@ -120,8 +117,7 @@ TEST_SUITE("presentation mode") {
       }
       EXPECT(teacher.region("card.verdict").bottom() <= teacher.region("panel.card").bottom());
       for (const lab::ProtocolLine& line : right.adds)
-        EXPECT_MESSAGE(teacher.sentence_in("panel.protocol").find(line.says) != std::string::npos,
-                       line.says);
+        EXPECT_MESSAGE(teacher.sentence_in("panel.protocol").contains(line.says), line.says);
       teacher.proofread();
       teacher.key(ImGuiKey_PageDown);
     }

@@ -106,7 +106,7 @@ void expect_linked_run(const nlohmann::json& then) {
     REQUIRE(screen.app().open_link(opened).ok());
     expect_run(screen, then);
     // This preset has another meaning now, and the screen says so.
-    const bool has_old_preset = opened.find("v=7") != std::string::npos && opened.ends_with("preset=paper");
+    const bool has_old_preset = opened.contains("v=7") && opened.ends_with("preset=paper");
     EXPECT((has_old_preset ? screen.app().notice().starts_with("Warning: with a scenario of version 7")
                            : screen.app().notice().empty()));
     screen.app().steer(cmd::Share{.is_moment = true});
@@ -136,9 +136,8 @@ void expect_answer(Screen& screen, const nlohmann::json& then) {
   if (!then.contains("digest")) return;
   // A win on a board plays on from the moment at which the release's run ended.
   const std::vector<lab::AnswerStep>& steps = card->variant().steps;
-  const auto won = std::find_if(steps.begin(), steps.end(), [](const lab::AnswerStep& step) {
-    return step.says.ends_with("See where that leads.");
-  });
+  const auto won = std::ranges::find_if(
+      steps, [](const lab::AnswerStep& step) { return step.says.ends_with("See where that leads."); });
   const auto skip_to = [&](std::size_t step) {
     screen.app().workbench().activity().skip_to(step);
     screen.draw(3, kNoTimeS);
@@ -151,8 +150,7 @@ void expect_answer(Screen& screen, const nlohmann::json& then) {
 bool shows(Screen& screen, const std::string& words) {
   screen.draw(3);
   const std::vector<NotedText> texts = screen.written();
-  return std::any_of(texts.begin(), texts.end(),
-                     [&](const NotedText& one) { return one.text.find(words) != std::string::npos; });
+  return std::ranges::any_of(texts, [&](const NotedText& one) { return one.text.contains(words); });
 }
 
 std::size_t moves_made(const Screen& screen) {
@@ -169,7 +167,7 @@ TEST_CASE("sessions and work that the second release has kept open whole") {
   Screen screen({1280, 800}, device_with(kept, saved));
   const auto resume = [&](const std::string& name) {
     for (std::size_t place = 1; place <= SessionStore::kPlaces; ++place) {
-      if (kept["session " + std::to_string(place)].find('"' + name + '"') == std::string::npos) continue;
+      if (!kept["session " + std::to_string(place)].contains('"' + name + '"')) continue;
       REQUIRE(screen.app().resume(place));
       screen.draw(3);
       EXPECT(screen.app().notice() == "");
@@ -181,7 +179,7 @@ TEST_CASE("sessions and work that the second release has kept open whole") {
   EXPECT(screen.frame().branches.size() == 2);
   EXPECT(find_member(screen.frame(), raft::NodeId(2))->process == Process::Crashed);
   resume("first_steps");
-  EXPECT(screen.view("card").find("3 of 7") != std::string::npos);
+  EXPECT(screen.view("card").contains("3 of 7"));
   resume("split_vote");
   EXPECT(screen.app().is_led());
   EXPECT(find_member(screen.frame(), raft::NodeId(1))->status.hard_state.term == raft::Term(1));
@@ -206,7 +204,7 @@ TEST_CASE("links with contents that the second release has made open on the scre
     screen.draw(3);
     std::string all = screen.app().view_json();
     for (const NotedText& text : screen.written()) all += text.text;
-    EXPECT(all.find(each.second) != std::string::npos);
+    EXPECT(all.contains(each.second));
   }
 }
 
@@ -365,8 +363,8 @@ TEST_CASE("a reader of the ninth release keeps their record, and continues at th
   EXPECT(screen.view("answer") == "invent-timeouts");
   REQUIRE(screen.app().open_link("?answer=invent-done").ok());
   screen.draw(3);
-  EXPECT(screen.words_in("record.attacks").find("1 of 10") != std::string::npos);
-  EXPECT(screen.words_in("record.repairs").find("2 of 10") != std::string::npos);
+  EXPECT(screen.words_in("record.attacks").contains("1 of 10"));
+  EXPECT(screen.words_in("record.repairs").contains("2 of 10"));
 }
 
 TEST_CASE("a first play of the ninth release, with a torn write, reopens from its session and its link") {
@@ -396,7 +394,7 @@ TEST_CASE("links of the tenth release open a board with the same rule off, after
     EXPECT(lab::to_link(position.moves.value()) == then["moves"].get<std::string>());
     EXPECT(lab::to_link(position.friends_moves) == then.value("challenge", ""));
     const std::string& title = screen.app().workbench().chrome().card.value().title;
-    EXPECT_MESSAGE((title.find(" it in ") != std::string::npos) == (then["state"] == "broken"), title);
+    EXPECT_MESSAGE((title.contains(" it in ")) == (then["state"] == "broken"), title);
   }
 }
 
@@ -431,7 +429,7 @@ TEST_CASE("a student of the tenth release keeps her session, controls, record an
   EXPECT(screen.app().workbench().selection().all_controls);
   REQUIRE(screen.app().open_link("?answer=invent-done").ok());
   screen.draw(3);
-  EXPECT(screen.sentence_in("record.rules").find(": 1 of 7 ") != std::string::npos);
+  EXPECT(screen.sentence_in("record.rules").contains(": 1 of 7 "));
   REQUIRE(screen.app().open_link(links["story"].get<std::string>()).ok());
   EXPECT(shows(screen, "2 of 10 rounds done, 1 of 10 points"));
   for (const auto& each :
@@ -597,7 +595,7 @@ TEST_CASE("links of earlier releases to tasks and to a submission open") {
         screen.key(ImGuiKey_G);  // the link opens a lesson; the gallery shows its set
       std::string all = screen.app().view_json();
       for (const NotedText& text : screen.written()) all += text.text;
-      EXPECT(all.find(each.second) != std::string::npos);
+      EXPECT(all.contains(each.second));
     }
   }
 }

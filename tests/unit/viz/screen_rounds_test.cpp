@@ -63,8 +63,7 @@ std::string button_of(Asker& student, const lab::AnswerVariant& option) {
 void choose(Asker& student, const lab::AnswerVariant& option) {
   if (button_of(student, option).empty()) student.push("card.back");  // to the first question
   const bool asks_more =
-      std::any_of(student.card().choices.begin(), student.card().choices.end(),
-                  [&](const Card::Choice& one) { return one.says == option.first_answer; });
+      std::ranges::contains(student.card().choices, option.first_answer, &Card::Choice::says);
   if (asks_more) student.push(button_of(student, option));
   student.push(button_of(student, option));
 }
@@ -132,8 +131,7 @@ TEST_SUITE("Invent Raft on the screen") {
         student.proofread();
         if (student.has("round.protocol")) student.click("round.protocol");
         for (const lab::ProtocolLine& line : right.adds)
-          EXPECT_MESSAGE(student.sentence_in("panel.protocol").find(line.says) != std::string::npos,
-                         line.says);
+          EXPECT_MESSAGE(student.sentence_in("panel.protocol").contains(line.says), line.says);
       }
     }
   }
@@ -167,8 +165,8 @@ TEST_SUITE("Invent Raft on the screen") {
         EXPECT(student.has("card.finding"));
       }
       student.go("?answer=invent-done");
-      EXPECT(student.words_in("record.attacks").find("10 of 10") != std::string::npos);
-      EXPECT(student.words_in("record.repairs").find("10 of 10") != std::string::npos);
+      EXPECT(student.words_in("record.attacks").contains("10 of 10"));
+      EXPECT(student.words_in("record.repairs").contains("10 of 10"));
     }
   }
 
@@ -207,13 +205,13 @@ TEST_SUITE("Invent Raft on the screen") {
     student.draw(2);
     EXPECT((student.has("card.move.crash.S1") && !student.app().ui().popup_is_open()));
     student.go("?answer=invent-votes&moves=");
-    EXPECT(student.words_in("card.move").find("Click a server or a message") != std::string::npos);
+    EXPECT(student.words_in("card.move").contains("Click a server or a message"));
   }
 
   TEST_CASE("the contents count the story's ten rounds") {
     Asker student("?answer=invent-copies");
     student.push("course");
-    EXPECT(student.words_in("course.chapter.0").find("0 of 10") != std::string::npos);
+    EXPECT(student.words_in("course.chapter.0").contains("0 of 10"));
   }
 
   TEST_CASE("a line that fails says why, Undo takes a move back, and other actions change nothing") {
@@ -353,8 +351,8 @@ TEST_SUITE("Invent Raft on the screen") {
       for (travel(); !student.card().finishes; travel()) {
         REQUIRE(++presses < 80);
         const Card& card = student.card();
-        const auto untried = std::find_if(card.choices.begin(), card.choices.end(),
-                                          [](const Card::Choice& one) { return one.note.empty(); });
+        const auto untried =
+            std::ranges::find_if(card.choices, [](const Card::Choice& one) { return one.note.empty(); });
         if (card.puzzle) {
           const lab::Move move = round.run->puzzle->solution.at(card.puzzle->made.size());
           student.push("card.hint");
@@ -401,7 +399,7 @@ TEST_SUITE("Invent Raft on the screen") {
     EXPECT((student.card().verdict == caption && caption.ends_with("Press Space to continue.)")));
     student.app().steer(cmd::TogglePlay{});
     student.draw(3);
-    EXPECT(student.card().verdict.find("Paused") == std::string::npos);
+    EXPECT(!student.card().verdict.contains("Paused"));
     for (std::size_t i = 0; i < moves && student.card().puzzle; ++i) student.use("Skip");
     EXPECT_FALSE(student.card().choices.empty());
   }
@@ -452,10 +450,10 @@ TEST_SUITE("Invent Raft on the screen") {
           student.go("?answer=" + round.id + classroom::to_link(round, {number, step}));
           const std::string words = student.words_in("stage");
           INFO(round.id, ", position ", number + 1, ", step ", step + 1, ": ", words);
-          EXPECT(words.find("term") == std::string::npos);
+          EXPECT(!words.contains("term"));
           EXPECT(student.frame().story.empty());  // which a screen reader would get
-          EXPECT((!variant.hidden.votes || words.find("vote") == std::string::npos));
-          EXPECT((!variant.hidden.timers || words.find("heartbeat") == std::string::npos));
+          EXPECT((!variant.hidden.votes || !words.contains("vote")));
+          EXPECT((!variant.hidden.timers || !words.contains("heartbeat")));
         }
       }
     }
@@ -463,7 +461,7 @@ TEST_SUITE("Invent Raft on the screen") {
 
   TEST_CASE("a second vote is drawn beside the first, and a phone can replay the step") {
     Asker student("?answer=invent-votes&position=2&step=2", {390, 664});
-    EXPECT(student.words_in("stage").find("voted for S1 and S5") != std::string::npos);
+    EXPECT(student.words_in("stage").contains("voted for S1 and S5"));
     student.click("card.hint");
     EXPECT(student.card().step == 0);
   }
@@ -491,7 +489,7 @@ TEST_SUITE("Invent Raft on the screen") {
       REQUIRE(student.app().open_text("mine.md", chapter).ok());
       student.draw(3);
       const std::string heading = student.words_in(size.x > 390 ? "answer.place" : "answer.question");
-      EXPECT(heading.find("How many votes should a candidate need?") != std::string::npos);
+      EXPECT(heading.contains("How many votes should a candidate need?"));
       const char* sheet = size.x > 390 ? "panel.protocol" : "round.protocol";
       EXPECT_FALSE(student.has(sheet));
       student.proofread();

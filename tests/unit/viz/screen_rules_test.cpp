@@ -37,9 +37,7 @@ class RuleReader : public Screen {
     if (!offers(id)) push(std::string("rules.section.") + lab::section_of(rule).name);
     push(id);
   }
-  bool reads(const std::string& words, Area area = Area::Rules) {
-    return read(area).find(words) != std::string::npos;
-  }
+  bool reads(const std::string& words, Area area = Area::Rules) { return read(area).contains(words); }
   const LitRule* lit(raft::Rule rule) const { return frame().rules->find(rule); }
   void proofread() {
     for (const std::string& fault : text_faults(written())) EXPECT_MESSAGE(fault.empty(), fault);
@@ -92,7 +90,7 @@ TEST_SUITE("rules tab") {
       for (int i = 0; i < 50 && reader.frame().messages.empty(); ++i) reader.key(ImGuiKey_RightArrow);
       reader.key(ImGuiKey_N);
       REQUIRE(reader.has("panel.rules"));
-      EXPECT(reader.words_in("rules.who").find("if it arrived now") != std::string::npos);
+      EXPECT(reader.words_in("rules.who").contains("if it arrived now"));
       EXPECT(reader.lit(raft::Rule::Vote) != nullptr);
       reader.app().seek(1'000'000);
       reader.draw(3);
@@ -165,17 +163,16 @@ TEST_SUITE("rules tab") {
         EXPECT(reader.words_in("settings.bugs").ends_with("1 on\n"));
         reader.push("rules.breaks." + bug);
         REQUIRE(reader.view("compares") == "true");
-        EXPECT(reader.words_in("side.heading").find("no bugs") != std::string::npos);
+        EXPECT(reader.words_in("side.heading").contains("no bugs"));
         EXPECT(reader.frame().broken.empty());
         EXPECT_FALSE(reader.frame().cluster->bugs.any());
         const auto texts = reader.written();
-        EXPECT(reader.words_in("b.side.heading", texts).find(one.label) != std::string::npos);
+        EXPECT(reader.words_in("b.side.heading", texts).contains(one.label));
         // A bug that breaks only progress has an expectation instead of a violation.
         const auto json = nlohmann::json::parse(lab::counterexample_of(one.bug));
         const bool is_unsafe = !json.contains("expect");
         EXPECT(reader.reads(is_unsafe ? "B violates" : "loses progress", Area::Card));
-        EXPECT((reader.words_in("b.side.outcomes", texts).find("Violations\n0\n") == std::string::npos) ==
-               is_unsafe);
+        EXPECT((!reader.words_in("b.side.outcomes", texts).contains("Violations\n0\n")) == is_unsafe);
         EXPECT(reader.words_in("b.stage", texts) + reader.words_in("b.side.outcomes", texts) !=
                reader.words_in("stage", texts) + reader.words_in("side.outcomes", texts));
         if (one.bug == raft::Bug::SecondVote) {

@@ -31,9 +31,7 @@ struct Searching {
         hunt::search_goal(requests.back(), [](const std::string&) { return true; }, limits), true);
     screen.draw(3);
   }
-  bool says(const std::string& words) {
-    return screen.words_in("card.text").find(words) != std::string::npos;
-  }
+  bool says(const std::string& words) { return screen.words_in("card.text").contains(words); }
 
   std::vector<std::string> requests;
   Screen screen;
@@ -59,7 +57,7 @@ TEST_CASE("Break this opens its find as a new branch, and stops there") {
     one.screen.play_on();
     const std::int64_t found_us = one.screen.frame().time_us;
     const auto& members = one.screen.frame().members;
-    EXPECT(std::count_if(members.begin(), members.end(), is_leader) == 2);
+    EXPECT(std::ranges::count_if(members, is_leader) == 2);
     one.screen.click("card.next");  // once more, on the same branch
     EXPECT(one.screen.frame().branches.size() == 2);
     one.screen.click("card.hint");

@@ -76,7 +76,7 @@ TEST_SUITE("sessions") {
     visit.key(ImGuiKey_G);
     REQUIRE(visit.has("kept.1"));
     EXPECT_FALSE(visit.has("kept.2"));  // the second session is the open one
-    EXPECT(visit.words_in("kept.1").find("1 branch, left at 0.9 s") != std::string::npos);
+    EXPECT(visit.words_in("kept.1").contains("1 branch, left at 0.9 s"));
     visit.click("kept.1");
     EXPECT(visit.view("scenario") == "first_election");
     EXPECT(visit.process(1) == Process::Crashed);
@@ -94,15 +94,15 @@ TEST_SUITE("sessions") {
         visit.click("card.next");
         visit.play_on();
       }
-      REQUIRE(visit.view("card").find("3 of 7") != std::string::npos);
+      REQUIRE(visit.view("card").contains("3 of 7"));
     }
     Visit visit(kept);
     REQUIRE(visit.app().resume(0));
     visit.draw(2);
-    EXPECT(visit.view("card").find("3 of 7") != std::string::npos);
+    EXPECT(visit.view("card").contains("3 of 7"));
     EXPECT(visit.app().is_led());
     visit.click("card.back");
-    EXPECT(visit.view("card").find("2 of 7") != std::string::npos);
+    EXPECT(visit.view("card").contains("2 of 7"));
   }
 
   TEST_CASE("a finished lesson is at its end when it is opened again, but not for others") {
@@ -110,10 +110,10 @@ TEST_SUITE("sessions") {
     Visit visit(kept);
     REQUIRE(visit.app().open_lesson("first_steps").ok());
     visit.draw(2);
-    while (visit.view("card").find("7 of 7") == std::string::npos) {
+    while (!visit.view("card").contains("7 of 7")) {
       if (!visit.has("card.next")) visit.click("card.choice.0");
       visit.play_on();
-      if (visit.view("card").find("7 of 7") == std::string::npos) visit.click("card.next");
+      if (!visit.view("card").contains("7 of 7")) visit.click("card.next");
       visit.play_on();
     }
     REQUIRE(visit.app().open_lesson("elections").ok());
@@ -123,7 +123,7 @@ TEST_SUITE("sessions") {
     EXPECT_FALSE(visit.app().resume(0));
     REQUIRE(visit.app().resume(1));
     visit.draw(2);
-    EXPECT(visit.view("card").find("7 of 7") != std::string::npos);
+    EXPECT(visit.view("card").contains("7 of 7"));
   }
 
   TEST_CASE("damaged sessions and those of a newer version are set aside with a message") {
@@ -134,7 +134,7 @@ TEST_SUITE("sessions") {
       Visit visit(kept);
       EXPECT_FALSE(visit.app().resume(0));
       REQUIRE(visit.app().open("first_election").ok());
-      EXPECT(visit.app().notice().find("has been renamed to \"session 4 aside\"") != std::string::npos);
+      EXPECT(visit.app().notice().contains("has been renamed to \"session 4 aside\""));
       EXPECT(kept["session 4"].empty());
       EXPECT(kept["session 4 aside"] == session);
     }

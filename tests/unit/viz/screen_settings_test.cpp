@@ -50,9 +50,7 @@ struct Dials : Screen {
     const Rect track = region("setting.slider").inset(14, 0);
     return {track.x + share * track.w, track.center().y};
   }
-  bool shows(const std::string& name, const std::string& words) {
-    return words_in(name).find(words) != std::string::npos;
-  }
+  bool shows(const std::string& name, const std::string& words) { return words_in(name).contains(words); }
 };
 
 TEST_SUITE("settings") {
@@ -68,14 +66,13 @@ TEST_SUITE("settings") {
   TEST_CASE("a change says that the run was replayed, unless the run has not begun") {
     Dials lab;
     lab.click("settings.more");
-    EXPECT(lab.view("notice").find("Replayed from the start with 6 servers. Add server and") !=
-           std::string::npos);
+    EXPECT(lab.view("notice").contains("Replayed from the start with 6 servers. Add server and"));
     lab.click("settings.pre_vote");
     EXPECT(lab.view("notice").starts_with("Replayed from the start with the new setting."));
     Dials fresh("first_election", 0);
     fresh.click("settings.more");
     EXPECT(fresh.frame().members.size() == 6);
-    EXPECT(fresh.view("notice").find("Replayed") == std::string::npos);
+    EXPECT(!fresh.view("notice").contains("Replayed"));
   }
 
   TEST_CASE("a change replays up to the same moment, and repeated clicks are one step of Undo") {
@@ -228,7 +225,7 @@ TEST_SUITE("settings") {
     Dials lab("split_brain");
     lab.app().steer(cmd::ChangeSettings{"preset=tikv"});
     lab.draw(3);
-    EXPECT(lab.app().notice().find("to keep their order") != std::string::npos);
+    EXPECT(lab.app().notice().contains("to keep their order"));
     lab.app().seek(40'000'000);
     while (lab.app().seeking()) lab.draw();
     lab.draw(3);
@@ -339,7 +336,7 @@ Done.
     const std::string before = lab.setting("pre_vote");
     lab.click("settings.pre_vote");
     EXPECT(lab.setting("pre_vote") != before);
-    EXPECT(lab.read(Area::Card).find("Try the dial.") != std::string::npos);
+    EXPECT(lab.read(Area::Card).contains("Try the dial."));
   }
 }
 
@@ -437,7 +434,7 @@ TEST_SUITE("side by side") {
     EXPECT(lab.setting("latency") == "5 ms");
     EXPECT(lab.has("b.member.7"));
     REQUIRE(lab.app().open_link("?scenario=first_election&compare=pre_vot=off").ok());
-    EXPECT(lab.app().notice().find("did you mean \"pre_vote\"") != std::string::npos);
+    EXPECT(lab.app().notice().contains("did you mean \"pre_vote\""));
   }
 }
 

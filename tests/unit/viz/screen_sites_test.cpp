@@ -59,9 +59,7 @@ struct SiteScreen : Screen {
     }
     return ids;
   }
-  bool shows(const std::string& name, const std::string& words) {
-    return words_in(name).find(words) != std::string::npos;
-  }
+  bool shows(const std::string& name, const std::string& words) { return words_in(name).contains(words); }
   std::string faults() {
     std::string all;
     for (const std::string& fault : text_faults(written())) all += "\n    " + fault;
@@ -261,7 +259,7 @@ TEST_SUITE("sites on the screen") {
                              std::to_string(version))
                   .ok());
       screen.draw(2);
-      EXPECT(screen.app().notice().find("sync_median overrides it") != std::string::npos);
+      EXPECT(screen.app().notice().contains("sync_median overrides it"));
       EXPECT(screen.frame().cluster->sync_median_us == (version == 7 ? 2000 : 0));
     }
   }

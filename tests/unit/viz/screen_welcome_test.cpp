@@ -31,13 +31,13 @@ struct NewDevice {
 };
 
 std::ptrdiff_t candidates_in(const Frame& frame) {
-  return std::count_if(frame.members.begin(), frame.members.end(), [](const MemberView& member) {
+  return std::ranges::count_if(frame.members, [](const MemberView& member) {
     return member.status.soft_state.role == raft::Role::Candidate;
   });
 }
 
 std::string in_one_line(std::string lines) {
-  std::replace(lines.begin(), lines.end(), '\n', ' ');
+  std::ranges::replace(lines, '\n', ' ');
   return lines;
 }
 
@@ -61,7 +61,7 @@ TEST_SUITE("the first visit") {
       for (const auto& [name, title] : {std::pair("card.leave", "Play freely\n"),
                                         {"welcome.break", "Can you break Raft?\n"},
                                         {"welcome.invent", "Invent Raft\n"}}) {
-        EXPECT(visitor.words_in(name).find(title) != std::string::npos);
+        EXPECT(visitor.words_in(name).contains(title));
         EXPECT(std::exchange(y, visitor.region(name).y) < visitor.region(name).y);
       }
       const Rect stage = visitor.region("stage");
@@ -122,7 +122,7 @@ TEST_SUITE("the first visit") {
       REQUIRE(before_us < 12'000'000);
       const std::string card = visitor.view("card");
       CAPTURE(card);
-      const auto says = [&](const char* words) { return card.find(words) != std::string::npos; };
+      const auto says = [&](const char* words) { return card.contains(words); };
       const MemberView* leader = current_leader(frame);
       captions.insert(card);
       EXPECT((leader == nullptr) == (says("An election") || says("The leader crashes")));
@@ -149,7 +149,7 @@ TEST_SUITE("the first visit") {
     const auto is_vote = [](const MessageView& view) {
       return view.message.type == raft::MessageType::MsgVoteResp;
     };
-    EXPECT(std::any_of(visitor.frame().messages.begin(), visitor.frame().messages.end(), is_vote));
+    EXPECT(std::ranges::any_of(visitor.frame().messages, is_vote));
   }
 
   TEST_CASE("with reduced motion it waits for a click") {
@@ -178,7 +178,7 @@ TEST_SUITE("the first visit") {
     REQUIRE(visitor.app().open_link("?lesson=first_steps").ok());
     visitor.draw(3);
     EXPECT(visitor.view("scenario") == "first_steps");
-    EXPECT(visitor.view("card").find("1 of 7") != std::string::npos);
+    EXPECT(visitor.view("card").contains("1 of 7"));
     EXPECT_FALSE(visitor.app().resume(0));
     EXPECT_FALSE(device.is_met);
   }
@@ -276,8 +276,7 @@ TEST_SUITE("the first visit") {
         });
         visitor.click(name);
       }
-      EXPECT(visitor.seconds_until(
-                 [&] { return visitor.words_in("stage").find(way.shows) != std::string::npos; }) < 30);
+      EXPECT(visitor.seconds_until([&] { return visitor.words_in("stage").contains(way.shows); }) < 30);
     }
   }
 
@@ -288,7 +287,7 @@ TEST_SUITE("the first visit") {
     const std::string leader = visitor.frame().names.of(visitor.leader());
     visitor.click("view.logs");
     visitor.draw(3);
-    EXPECT(visitor.words_in("table.leader").find(leader + " only appends") != std::string::npos);
+    EXPECT(visitor.words_in("table.leader").contains(leader + " only appends"));
   }
 
   TEST_CASE("a tall phone has the suggestions beside the tabs of all controls") {

@@ -34,22 +34,20 @@ struct StageScreen : Screen {
       REQUIRE_MESSAGE(step < 3000, words);
       timeline.step_event();
       const auto mark = last_decision(timeline);
-      if ((mark->title + " " + mark->gist.what + " " + mark->gist.why).find(words) != std::string::npos)
+      if ((mark->title + " " + mark->gist.what + " " + mark->gist.why).contains(words))
         return come_to_rest();
     }
   }
   void expect_in(const std::string& name, std::initializer_list<const char*> texts) {
     std::string words = words_in(name);
-    std::replace(words.begin(), words.end(), '\n', ' ');
-    for (const std::string text : texts)
-      EXPECT_MESSAGE(words.find(text) != std::string::npos, text, " is not in ", words);
+    std::ranges::replace(words, '\n', ' ');
+    for (const std::string text : texts) EXPECT_MESSAGE(words.contains(text), text, " is not in ", words);
   }
   void expect_details(std::initializer_list<const char*> texts) {
     click("caption.details");
     const std::string words =
         words_in("details.title") + words_in("details.fields") + words_in("details.effects");
-    for (const std::string text : texts)
-      EXPECT_MESSAGE(words.find(text) != std::string::npos, text, " is not in ", words);
+    for (const std::string text : texts) EXPECT_MESSAGE(words.contains(text), text, " is not in ", words);
     key(ImGuiKey_Escape);
   }
 };
@@ -72,8 +70,7 @@ TEST_SUITE("stage") {
         screen.expect_details({"S4 gets S3's RequestVote", "lastLogIndex 1", "moves on to term 2"});
         EXPECT((screen.has("marked.3.1") && screen.has("marked.4.2")));
         EXPECT(screen.region("member.4") == place);
-        EXPECT(screen.read(Area::Stage).find("Last step: S4 gets S3's RequestVote, term 2") !=
-               std::string::npos);
+        EXPECT(screen.read(Area::Stage).contains("Last step: S4 gets S3's RequestVote, term 2"));
         EXPECT_FALSE(screen.has("vote.4"));
         screen.app().workbench().selection().select(raft::NodeId(4));
         screen.come_to_rest();
@@ -97,7 +94,7 @@ TEST_SUITE("stage") {
     screen.step_to("commits entry");
     screen.expect_in("commit.1", {"commitIndex 0 → "});
     screen.expect_in("copies.1", {"4 of 7"});
-    if (screen.words_in("copies.1").find("S7") == std::string::npos) screen.expect_details({"Counted: S1"});
+    if (!screen.words_in("copies.1").contains("S7")) screen.expect_details({"Counted: S1"});
     screen.select_server(2);
     const MemberView& follower = screen.frame().members[1];
     const raft::Index match = screen.frame().members[0].status.progress[1].match;
@@ -166,9 +163,8 @@ TEST_SUITE("stage") {
                        "ring");
     screen.go_to(screen.app().workbench().timeline().scenario().duration_us);
     const auto& story = screen.app().workbench().timeline().folded_story();
-    const auto stall = std::find_if(story.begin(), story.end(), [](const lab::StoryLine& line) {
-      return line.what.find("has committed nothing") != std::string::npos;
-    });
+    const auto stall = std::ranges::find_if(
+        story, [](const lab::StoryLine& line) { return line.what.contains("has committed nothing"); });
     REQUIRE(stall != story.end());
     screen.go_to(stall->time_us + 500);
     screen.expect_in("caption.what", {"has committed nothing"});
@@ -185,7 +181,7 @@ TEST_SUITE("stage") {
     screen.expect_in("stage", {"ignores S3"});
     screen.go_to(950'000);
     REQUIRE(screen.frame().members[1].status.soft_state.leader == raft::NodeId(3));
-    EXPECT(screen.words_in("stage").find("ignores") == std::string::npos);
+    EXPECT(!screen.words_in("stage").contains("ignores"));
   }
 
   TEST_CASE("a refused pre-vote has the same reason at the server as in the caption") {

@@ -25,9 +25,8 @@ std::vector<std::string> words_of_step(std::string text) {
 
 bool has_term(const Frame& frame, const std::string& number) {
   const auto is_it = [&](const EntryView& entry) { return std::to_string(entry.term.value()) == number; };
-  return std::any_of(frame.members.begin(), frame.members.end(), [&](const MemberView& member) {
-    return std::any_of(member.entries.begin(), member.entries.end(), is_it) ||
-           std::any_of(member.harm.lost.begin(), member.harm.lost.end(), is_it);
+  return std::ranges::any_of(frame.members, [&](const MemberView& member) {
+    return std::ranges::any_of(member.entries, is_it) || std::ranges::any_of(member.harm.lost, is_it);
   });
 }
 
@@ -43,7 +42,7 @@ std::vector<std::string> step_faults(const std::string& sentence, const Frame& f
       continue;
     for (const std::string& word : words_of_step(text.text)) {
       drawn.insert(word);
-      if (text.text.find("erm") != std::string::npos) drawn.insert("term " + word);
+      if (text.text.contains("erm")) drawn.insert("term " + word);
     }
   }
   std::vector<std::string> faults;
@@ -56,8 +55,7 @@ std::vector<std::string> step_faults(const std::string& sentence, const Frame& f
     const auto is_marked = [&](const CellMark& mark) { return mark.first <= index && index <= mark.last; };
     const std::vector<CellMark>& cells = frame.decision->cells;
     const bool has_number = drawn.contains("index") && drawn.contains(std::to_string(index.value()));
-    expect(index.is_zero() ? drawn.contains(named)
-                           : has_number || std::any_of(cells.begin(), cells.end(), is_marked),
+    expect(index.is_zero() ? drawn.contains(named) : has_number || std::ranges::any_of(cells, is_marked),
            named);
   }
   const std::set<std::string> variables{"votedFor",     "commitIndex", "lastApplied",  "nextIndex",
@@ -66,7 +64,7 @@ std::vector<std::string> step_faults(const std::string& sentence, const Frame& f
   const std::vector<std::string> words = words_of_step(sentence);
   for (std::size_t i = 0; i < words.size(); ++i) {
     const std::string& word = words[i];
-    if (variables.contains(word) || word.find('=') != word.npos)
+    if (variables.contains(word) || word.contains('='))
       expect(drawn.contains(word) ||
                  (word.ends_with("Index") && drawn.contains(word.substr(0, word.size() - 5))),
              word);

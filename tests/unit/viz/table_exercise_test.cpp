@@ -74,7 +74,7 @@ TEST_CASE("An exercise has the table's crashed servers") {
   for (const Asked question : {Asked::Occur, Asked::Elect, Asked::Safe, Asked::Repair}) {
     const Exercise exercise = exercise_from_table(logs, question, 4);
     EXPECT(exercise.table.at(0).crashed);
-    EXPECT(exercise.task.find("S1 has crashed") != std::string::npos);
+    EXPECT(exercise.task.contains("S1 has crashed"));
   }
   EXPECT(exercise_from_table(logs, Asked::Elect).samples.front().answer == "S2, S3, S5");
   EXPECT(exercise_from_table(logs, Asked::Repair, 4).cases == 3);
@@ -88,7 +88,7 @@ TEST_CASE("An exercise and its preview follow the dialect") {
   const Exercise exercise = read_exercise(file->name, file->json).value();
   EXPECT(check(exercise, 2).empty());
   EXPECT(exercise.scenario.cluster.base_dialect == sim::BaseDialect::Etcd);
-  EXPECT(exercise.task.find("appends a no-op entry") != std::string::npos);
+  EXPECT(exercise.task.contains("appends a no-op entry"));
   EXPECT(file->preview.at(0).phrases.at(0).text == exercise.task);
   EXPECT(file->preview.at(2).phrases.at(0).text == "How many of its entries does S2 keep?");
   EXPECT(file->preview.at(3).phrases.at(0).text == "Answer: 1");
@@ -110,9 +110,9 @@ TEST_CASE("Work on the link's exercise is graded with the teacher's file") {
 TEST_CASE("Undecided and senseless questions make no exercise") {
   const tables::Occurrence undecided;
   EXPECT_FALSE(viz::exercise_of(tables::parse_table("1; 1").value(), Asked::Occur, 0, &undecided).ok());
-  EXPECT(refusal_of_table("1 2; 1; ?", Asked::Elect).find("undecided") != std::string::npos);
-  EXPECT(refusal_of_table("1 2; 1; ?", Asked::Safe).find("undecided") != std::string::npos);
-  EXPECT(refusal_of_table("2 1; 1; 1", Asked::Elect).find("cannot occur") != std::string::npos);
+  EXPECT(refusal_of_table("1 2; 1; ?", Asked::Elect).contains("undecided"));
+  EXPECT(refusal_of_table("1 2; 1; ?", Asked::Safe).contains("undecided"));
+  EXPECT(refusal_of_table("2 1; 1; 1", Asked::Elect).contains("cannot occur"));
   EXPECT_FALSE(refusal_of_table(kFigure8Logs, Asked::Repair, 3).empty());
   EXPECT_FALSE(refusal_of_table(kFigure8Logs, Asked::Repair, 5).empty());
 }

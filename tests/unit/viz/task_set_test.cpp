@@ -86,8 +86,8 @@ TEST_SUITE("sets of tasks") {
   TEST_CASE("errors in a link are reported, and the valid parts apply") {
     const LinkedTasks some = read("?set=elections+split_vot");
     EXPECT(some.set.names == std::vector<std::string>{"elections"});
-    EXPECT(some.wrong.find("\"split_vot\"") != std::string::npos);
-    EXPECT(some.wrong.find("did you mean \"split_vote\"?") != std::string::npos);
+    EXPECT(some.wrong.contains("\"split_vot\""));
+    EXPECT(some.wrong.contains("did you mean \"split_vote\"?"));
     EXPECT(read("?set=").wrong == "This assignment's link names no lessons or exercises.");
     EXPECT(read("?set=%zz+%").set.names.empty());
     for (const char* other :
@@ -142,8 +142,8 @@ TEST_SUITE("sets of tasks") {
       const std::string page = student.words_in("assignment");
       for (const char* words :
            {"Week 3\n", "0 of 3 done\n", "Terms and elections\n", "Start\n", "Submit …\n"})
-        EXPECT_MESSAGE(page.find(words) != std::string::npos, std::string(words));
-      if (size.y > 600) EXPECT(page.find("submit your work") != std::string::npos);
+        EXPECT_MESSAGE(page.contains(words), std::string(words));
+      if (size.y > 600) EXPECT(page.contains("submit your work"));
       EXPECT(student.region("assignment").center().x == doctest::Approx(size.x / 2));
       EXPECT(student.region("exercise.split_vote").y > student.region("lesson.elections").bottom());
       student.click("gallery.start");
@@ -203,7 +203,7 @@ TEST_SUITE("sets of tasks") {
     Screen teacher({1280, 800}, desk.host());
     REQUIRE(teacher.app().open_text("quiz 1.json", text).ok());
     teacher.draw(3);
-    EXPECT(teacher.words_in("hand_in").find("This link") == std::string::npos);
+    EXPECT(!teacher.words_in("hand_in").contains("This link"));
     teacher.click("hand_in.make_set");
     teacher.click("exercise.quiz_1");
     teacher.click("lesson.first_steps");
@@ -370,14 +370,14 @@ TEST_SUITE("sets of tasks") {
       student.draw(3);
     }
     student.click("card.hint");  // "Submit"
-    EXPECT(student.words_in("hand_in").find("solved exercises without an ID") != std::string::npos);
+    EXPECT(student.words_in("hand_in").contains("solved exercises without an ID"));
     EXPECT_FALSE(student.has("hand_in.file"));
     student.type("Ada@example.org");
     student.click("hand_in.me");
     student.click("hand_in.me");  // same id: nothing changes
     EXPECT(device.kept["student"] == "ada@example.org");
-    EXPECT(student.words_in("hand_in").find(
-               "Not solved yet: A read that must be fresh, The longest log.") != std::string::npos);
+    EXPECT(student.words_in("hand_in").contains(
+        "Not solved yet: A read that must be fresh, The longest log."));
     student.key(ImGuiKey_Escape);
     student.draw(2);
     // With an id, the student gets another variant.

@@ -75,8 +75,8 @@ void add_opaque_triangles(const ImDrawList& list, int place, std::vector<OpaqueT
 class Covers {
  public:
   Covers(const SeenLine& line, const std::vector<OpaqueTriangle>& all) {
-    const auto later = std::partition_point(
-        all.begin(), all.end(), [&](const OpaqueTriangle& one) { return one.order < line.order; });
+    const auto later = std::ranges::partition_point(
+        all, [&](const OpaqueTriangle& one) { return one.order < line.order; });
     for (auto one = later; one != all.end(); ++one) {
       if (overlap(one->box, line.box)) over_.push_back(&*one);
     }
@@ -173,7 +173,7 @@ std::vector<std::string> control_faults(const Ui& ui) {
   }
   // The box of a site has its client inside.
   const auto holds = [](const auto& outer, const auto& inner) {
-    return outer.first.find("site.") != std::string::npos && is_inside(inner.second, outer.second);
+    return outer.first.contains("site.") && is_inside(inner.second, outer.second);
   };
   std::vector<std::string> faults;
   for (std::size_t i = 0; i < controls.size(); ++i) {
@@ -191,8 +191,7 @@ std::vector<std::string> line_faults(const std::vector<NotedText>& texts,
   constexpr float kCoreOfServer =
       0.8F / 1.2F;  // of its region's width: the circle inside a candidate's diamond
   // Pop-ups, tooltips and notices may hide anything, and their own lines cannot be told from the stage's.
-  if (std::any_of(texts.begin(), texts.end(), [](const NotedText& text) { return is_floating(text.list); }))
-    return {};
+  if (std::ranges::any_of(texts, [](const NotedText& text) { return is_floating(text.list); })) return {};
   std::vector<Rect> stages;
   std::vector<Rect> badges;  // they lie on their servers
   std::vector<Rect> cells;
@@ -205,16 +204,14 @@ std::vector<std::string> line_faults(const std::vector<NotedText>& texts,
     if (name.starts_with("member.")) servers.emplace_back(whole_name, area);
   }
   const auto is_in_any = [](const NotedLine& line, const std::vector<Rect>& areas) {
-    return std::any_of(areas.begin(), areas.end(), [&](const Rect& area) {
-      return area.contains(line.from) && area.contains(line.to);
-    });
+    return std::ranges::any_of(
+        areas, [&](const Rect& area) { return area.contains(line.from) && area.contains(line.to); });
   };
   // A side of a cell is noted whole, even if its log is partly scrolled out of sight.
   const auto is_side_of_cell = [&](const NotedLine& line) {
     const Vec2 way{std::fabs(line.to.x - line.from.x), std::fabs(line.to.y - line.from.y)};
     const bool is_corner = way.x < 5 && std::fabs(way.x - way.y) < 0.01F;
-    return (way.x == 0 || way.y == 0 || is_corner) &&
-           std::any_of(cells.begin(), cells.end(), [&](const Rect& cell) {
+    return (way.x == 0 || way.y == 0 || is_corner) && std::ranges::any_of(cells, [&](const Rect& cell) {
              const auto is_at_edge = [&](Vec2 at) {
                return std::fabs(std::fabs(at.y - cell.center().y) - cell.h / 2) < 6;
              };
@@ -228,7 +225,7 @@ std::vector<std::string> line_faults(const std::vector<NotedText>& texts,
   }
   std::vector<std::string> faults;
   const auto report = [&](const std::string& what, const auto& is_hit) {
-    const auto line = std::find_if(on_stage.begin(), on_stage.end(), is_hit);
+    const auto line = std::ranges::find_if(on_stage, is_hit);
     if (line == on_stage.end()) return;
     faults.push_back("the line from " + place_in_words(line->from) + " to " + place_in_words(line->to) +
                      " runs through " + what);
@@ -237,12 +234,10 @@ std::vector<std::string> line_faults(const std::vector<NotedText>& texts,
     for (const Rect& glyphs : text.lines) {
       const Rect box = common(glyphs.inset(kGlyphFringe, kGlyphFringe), text.clip);
       const auto is_on = [&](const Rect& stage) { return stage.contains(box.center()); };
-      if (box.empty() || alpha_of(text.color) < kVisibleFrom ||
-          std::none_of(stages.begin(), stages.end(), is_on))
+      if (box.empty() || alpha_of(text.color) < kVisibleFrom || std::ranges::none_of(stages, is_on))
         continue;
       // A small candidate's outline touches its name. Other lines are found at the server.
-      if (std::any_of(servers.begin(), servers.end(),
-                      [&](const auto& one) { return one.second.contains(box.center()); }))
+      if (std::ranges::any_of(servers, [&](const auto& one) { return one.second.contains(box.center()); }))
         continue;
       report(text_and_place(text, box),
              [&](const NotedLine& line) { return part_within(line.from, line.to, box).has_value(); });
@@ -265,7 +260,7 @@ std::vector<std::string> text_faults(const std::vector<NotedText>& texts) {
   std::vector<std::string> faults;
   std::vector<SeenLine> lines;
   for (const NotedText& text : texts) {
-    const auto* list = std::find(lists.begin(), lists.end(), text.list);
+    const auto* list = std::ranges::find(lists, text.list);
     const ImGuiWindow* window = window_of(text.list);
     if ((window != nullptr && window->Hidden) || alpha_of(text.color) < kVisibleFrom) continue;
     if (text.whole.empty() && ends_within_word(text.text))
@@ -282,8 +277,7 @@ std::vector<std::string> text_faults(const std::vector<NotedText>& texts) {
     }
   }
 
-  std::stable_sort(lines.begin(), lines.end(),
-                   [](const SeenLine& a, const SeenLine& b) { return a.order < b.order; });
+  std::ranges::stable_sort(lines, {}, &SeenLine::order);
   for (auto lower = lines.begin(); lower != lines.end(); ++lower) {
     const Covers covers(*lower, triangles);
     if (is_partly_hidden(*lower, covers))

@@ -22,7 +22,7 @@ inline std::vector<std::uint64_t> numbers_matching(const std::string& text, std:
   for (std::size_t begin = 0; begin < text.size(); ++begin) {
     std::vector<std::uint64_t> numbers;
     std::size_t at = begin;
-    const bool matches = std::all_of(pattern.begin(), pattern.end(), [&](char wanted) {
+    const bool matches = std::ranges::all_of(pattern, [&](char wanted) {
       if (wanted != '#') return at < text.size() && text[at++] == wanted;
       const std::size_t end = std::min(text.find_first_not_of("0123456789", at), text.size());
       if (end > at) numbers.push_back(std::stoull(text.substr(at, end - at)));
@@ -67,14 +67,14 @@ inline const std::vector<CaptionClaim> kCaptionClaims{
        ClaimNumbers focused{f.focus->server.value()};
        const MemberView& leader = claimed_server(f, focused);
        const std::vector<raft::ProgressView>& peers = leader.status.progress;
-       const auto confirmed = std::count_if(peers.begin(), peers.end(), [&](const raft::ProgressView& one) {
+       const auto confirmed = std::ranges::count_if(peers, [&](const raft::ProgressView& one) {
          return !one.is_learner && one.match >= f.focus->index;
        });
        return 2 * n[0] > n[1] && (!is_leader(leader) || std::cmp_greater_equal(confirmed, n[0]));
      }},
     {"A client asks S# to ",
      [](const Frame& f, ClaimNumbers n) {
-       return std::none_of(f.requests.begin(), f.requests.end(), [&](const RequestView& one) {
+       return std::ranges::none_of(f.requests, [&](const RequestView& one) {
          return one.id == f.focus->request && one.node.value() != n[0];
        });
      }},
@@ -109,11 +109,10 @@ inline constexpr std::array kEventWords{" wins term ", " starts an election for 
 // What stays while a caption updates its numbers and its list of servers.
 inline std::string gist_of_caption(std::string text) {
   for (const char* list : {" overwritten on ", "The log from index "}) {
-    if (text.find(list) != std::string::npos) return "overwritten";
+    if (text.contains(list)) return "overwritten";
   }
   if (text.starts_with("Clients have sent ")) return "load";
-  if (text.find(" keep") != std::string::npos)
-    return text.substr(text.find(' ', text.find(" keep") + 1), 12);
+  if (text.contains(" keep")) return text.substr(text.find(' ', text.find(" keep") + 1), 12);
   std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });
   return text;
 }
@@ -186,14 +185,12 @@ class Viewer {
   // A fixed speed does not wait for a caption, which may then stay for its reading time, if it says how old it is.
   void check_truth(const std::string& sentences, const std::string& caption) {
     constexpr double kLongestReadingS = 4.2;
-    const bool holds =
-        std::all_of(kCaptionClaims.begin(), kCaptionClaims.end(), [&](const CaptionClaim& claim) {
-          const std::vector<std::uint64_t> numbers = numbers_matching(sentences, claim.words);
-          return numbers.empty() || claim.holds(*frame_, numbers);
-        });
+    const bool holds = std::ranges::all_of(kCaptionClaims, [&](const CaptionClaim& claim) {
+      const std::vector<std::uint64_t> numbers = numbers_matching(sentences, claim.words);
+      return numbers.empty() || claim.holds(*frame_, numbers);
+    });
     if (holds || std::exchange(sentences_, sentences) != sentences) true_s_ = now_s_;
-    const bool may_lag =
-        caption.find(" ago") != std::string::npos && (!is_automatic_ || now_s_ - gesture_s_ < 4);
+    const bool may_lag = caption.contains(" ago") && (!is_automatic_ || now_s_ - gesture_s_ < 4);
     if (!holds && (!may_lag || now_s_ - true_s_ > kLongestReadingS))
       report("a caption is out of date", caption);
   }
@@ -201,7 +198,7 @@ class Viewer {
   // Only the cluster's state and summaries of repetition are not lines of the story, and may change their numbers.
   void check_sentence(const std::string& headline, const std::string& reason) {
     const Frame& frame = *frame_;
-    const auto says = [&](const char* words) { return headline.find(words) != std::string::npos; };
+    const auto says = [&](const char* words) { return headline.contains(words); };
     const bool is_same =
         std::exchange(serial_, frame.focus->serial) == frame.focus->serial && headline == headline_;
     const std::string before = std::exchange(reason_, reason);
@@ -223,7 +220,7 @@ class Viewer {
       return text;
     };
     const std::string wanted = pattern_of(headline + (reason.starts_with('(') ? "" : reason));
-    if (std::none_of(frame.story.begin(), frame.story.end(), [&](const lab::StoryLine& line) {
+    if (std::ranges::none_of(frame.story, [&](const lab::StoryLine& line) {
           return pattern_of(kept_without_padding(line.what + line.why)).starts_with(wanted);
         }))
       report("a caption is no line of the story", headline + reason);
@@ -233,9 +230,8 @@ class Viewer {
     constexpr double kReadingS = 1.5;
     if (headline == headline_) return;
     trace(whole);
-    const bool names_event = std::any_of(kEventWords.begin(), kEventWords.end(), [&](const char* words) {
-      return headline.find(words) != std::string::npos;
-    });
+    const bool names_event =
+        std::ranges::any_of(kEventWords, [&](const char* words) { return headline.contains(words); });
     if (names_event && !told_.insert(headline).second) report("a caption returns", headline);
     if (gist_of_caption(headline) != gist_of_caption(headline_)) {
       if (is_automatic_ && now_s_ - headline_s_ < kReadingS && now_s_ - gesture_s_ > 1.1 &&
@@ -259,7 +255,7 @@ class Viewer {
     for (const RequestView& request : frame.requests) {
       if (request.stale && stale_.insert(request.id).second) await("Stale read");
     }
-    const auto says = [&](const std::string& words) { return caption.find(words) != std::string::npos; };
+    const auto says = [&](const std::string& words) { return caption.contains(words); };
     std::erase_if(awaited_, [&](const Awaited& one) {
       const bool is_told = says(one.words) || says("Leaders keep changing") || says("Violated");
       // Turning points of one instant are told one after another, while time stands still.
@@ -289,11 +285,9 @@ class Viewer {
     if (now_s_ >= seen.shows_loss_until_s || (past.lost_us >= 0 && past.ghosts.empty())) return;
     const auto regions = regions_->sorted();
     const auto shows_it = [&](const auto& region) {
-      return region.first.ends_with("lost." + id) ||
-             region.first.find("ghost." + id + ".") != std::string::npos;
+      return region.first.ends_with("lost." + id) || region.first.contains("ghost." + id + ".");
     };
-    if (std::none_of(regions.begin(), regions.end(), shows_it))
-      report("an overwritten entry is not drawn", "S" + id);
+    if (std::ranges::none_of(regions, shows_it)) report("an overwritten entry is not drawn", "S" + id);
   }
 
   // While time stands still at another server's step, the stage shows only that.
@@ -317,7 +311,7 @@ class Viewer {
     // With the next tick, the reason may be over.
     expect(member.status.soft_state.leader != raft::kNone &&
                member.status.election_elapsed_ticks < frame.cluster->election_ticks &&
-               std::any_of(frame.rejections.begin(), frame.rejections.end(), is_its_refusal),
+               std::ranges::any_of(frame.rejections, is_its_refusal),
            "ignores", "a refusal has no reason");
     expect(runs && member.checks_quorum && member.leads_minority, "check_quorum",
            "a leader has no countdown");
@@ -329,7 +323,7 @@ class Viewer {
     const auto is_confirming = [](const ReadView& read) {
       return !read.is_of_load && read.phase == ReadView::Phase::Confirming;
     };
-    expect(std::any_of(member.reads.begin(), member.reads.end(), is_confirming), "read_apply",
+    expect(std::ranges::any_of(member.reads, is_confirming), "read_apply",
            "a read does not show its steps");
     if (has("read_apply.done")) {
       if (seen.read_done_s < 0) seen.read_done_s = now_s_;

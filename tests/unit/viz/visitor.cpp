@@ -78,7 +78,7 @@ void read_documented_links(Entrances& entrances) {
     std::string parameter;
     std::istringstream spans(line);
     for (std::string span; std::getline(spans, span, '`') && std::getline(spans, span, '`');) {
-      if (span.find_first_of("# ") != std::string::npos || span.find("…") != std::string::npos) continue;
+      if (span.find_first_of("# ") != std::string::npos || span.contains("…")) continue;
       if (span.find_first_of("?&=") == std::string::npos) {
         if (!parameter.empty()) entrances.values[parameter].push_back(span);
         continue;
@@ -92,8 +92,7 @@ void read_documented_links(Entrances& entrances) {
         parameter = part.substr(0, part.find('='));
         entrances.values[parameter].push_back(part.substr(std::min(parameter.size() + 1, part.size())));
         std::vector<std::string>& related = entrances.related[owner];
-        if (parameter != owner && std::find(related.begin(), related.end(), parameter) == related.end())
-          related.push_back(parameter);
+        if (parameter != owner && !std::ranges::contains(related, parameter)) related.push_back(parameter);
       }
     }
   }
@@ -116,7 +115,7 @@ void find_files(Entrances& entrances) {
       }
     }
   }
-  for (auto& [kind, gestures] : entrances.files) std::sort(gestures.begin(), gestures.end());
+  for (auto& [kind, gestures] : entrances.files) std::ranges::sort(gestures);
 }
 
 }  // namespace
@@ -170,7 +169,7 @@ std::string Visitor::seldom_used(const std::vector<Option>& options) {
   }
   const double drawn = sums.back() * below(1'000'000) / 1'000'000;
   const Option& chosen =
-      options[static_cast<std::size_t>(std::lower_bound(sums.begin(), sums.end(), drawn) - sums.begin())];
+      options[static_cast<std::size_t>(std::ranges::lower_bound(sums, drawn) - sums.begin())];
   for (const std::string& key : chosen.keys) {
     ++usage_[key];
     used_(key);

@@ -23,7 +23,7 @@ std::optional<lab::Move> move_of(const sim::Command& command, const lab::Moves& 
   // The client's own button names no server.
   const bool is_for_anyone = command.kind == sim::Command::Kind::Put &&
                              (command.node == raft::kNone || command.node == sim::kTheLeader);
-  const auto found = std::find_if(possible.begin(), possible.end(), [&](const lab::Move& move) {
+  const auto found = std::ranges::find_if(possible, [&](const lab::Move& move) {
     return move == wanted || (is_for_anyone && move.action == command.kind) ||
            (command.message == 0 && move == lab::Move{command.kind, command.node, command.peer});
   });
@@ -36,7 +36,7 @@ void keep_stake_in_sight(const sim::World& world, Selection& selection) {
   const raft::Index index = selection.guide.outlook ? selection.guide.outlook->at_stake : raft::Index();
   const std::vector<raft::NodeId> all = world.members();
   const auto goes_on = [&](raft::NodeId id) { return world.member(id).storage().last_index() > index + 1; };
-  if (index.is_zero() || std::none_of(all.begin(), all.end(), goes_on)) return;
+  if (index.is_zero() || std::ranges::none_of(all, goes_on)) return;
   selection.entry = index;
   selection.logs.scrolls_to_entry = true;
 }
@@ -182,8 +182,7 @@ void AnswerActivity::begin_search(const sim::WorldConfig& cluster) {
 bool AnswerActivity::next_in_round() {
   if (scene() == RoundScene::Consequences) {
     const std::vector<std::size_t>& firsts = played_->attack->first_steps;
-    const auto next_move =
-        std::upper_bound(firsts.begin(), firsts.end(), step() + (phase() == Phase::Running ? 0 : 1));
+    const auto next_move = std::ranges::upper_bound(firsts, step() + (phase() == Phase::Running ? 0 : 1));
     skip_to(next_move != firsts.end() ? *next_move - 1 : played_->last_step());
   } else if (scene() == RoundScene::Broken) {
     if (const std::optional<std::size_t> off = position().off) flip_switch(*off);
@@ -249,14 +248,13 @@ void AnswerActivity::choose_option(std::size_t number) {
   }
   const std::string first =
       position().tried.empty() ? work_.note_repair(card_, spec().variants[variant].name) : "";
-  const bool has_erred_before =
-      std::any_of(spec().variants.begin(), spec().variants.end(), [&](const lab::AnswerVariant& one) {
-        return !first.empty() && one.name == first && one.adds.empty() && !one.is_partly_right;
-      });
+  const bool has_erred_before = std::ranges::any_of(spec().variants, [&](const lab::AnswerVariant& one) {
+    return !first.empty() && one.name == first && one.adds.empty() && !one.is_partly_right;
+  });
   // A reader who returns to a round knows its answer.
   const auto is_mistake = [&](std::size_t tried) { return !spec().variants[tried].is_partly_right; };
   if (!spec().variants[variant].adds.empty() && !has_erred_before &&
-      std::none_of(position().tried.begin(), position().tried.end(), is_mistake) && card_.is_built_in() &&
+      std::ranges::none_of(position().tried, is_mistake) && card_.is_built_in() &&
       !bench().chrome().is_done(item().key()))
     work_.note_followed(classroom::key_of_first_try(*card_.answer));
   go(classroom::first_stop(spec(), variant), Arrival::Plays);
@@ -325,7 +323,7 @@ void AnswerActivity::play_consequences(double real_s) {
   if (unread_s_ > 0) return;
   // A move itself takes no time, so there is nothing to play before its step.
   const std::vector<std::size_t>& firsts = played_->attack->first_steps;
-  const bool is_move = std::binary_search(firsts.begin(), firsts.end(), step() + 1);
+  const bool is_move = std::ranges::binary_search(firsts, step() + 1);
   go(classroom::AnswerStop{spec().usual, step() + 1}, is_move ? Arrival::AtOnce : Arrival::Plays);
 }
 

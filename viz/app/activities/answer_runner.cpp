@@ -147,7 +147,7 @@ void AnswerRunner::go_to_deciding_step(const AnswerCard& card, bool restores_rul
     const auto decides = [&](const lab::AnswerStep& step) {
       return step.server != raft::kNone && step.rule == rule;
     };
-    const auto found = std::find_if(steps.begin(), steps.end(), decides);
+    const auto found = std::ranges::find_if(steps, decides);
     if (found != steps.end() && !decides(steps[bench_.activity().step()]))
       bench_.activity().skip_to(static_cast<std::size_t>(found - steps.begin()));
   });

@@ -69,7 +69,7 @@ void ChapterChecker::take(const std::string& result) {
   const Request done = std::move(queue_.front());
   queue_.pop_front();
   const auto replaces_it = [&](const Request& later) { return later.chapter.name == done.chapter.name; };
-  if (std::none_of(queue_.begin(), queue_.end(), replaces_it)) note(done, result);
+  if (std::ranges::none_of(queue_, replaces_it)) note(done, result);
   if (!queue_.empty()) return begin_first();
   if (report_.empty()) return;
   bench_.notices().show_report(

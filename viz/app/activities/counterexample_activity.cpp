@@ -22,9 +22,9 @@ void CounterexampleActivity::begin() {
   whole.run_until(end_us);
   const Frame end = build_frame(whole, {raft::kNone, {}, false});
   damage_us_ = end.broken.empty() ? end_us : end.broken.front().time_us;
-  const auto mistake = std::find_if(end.marks.begin(), end.marks.end(), [](const lab::Mark& mark) {
-    return mark.kind == lab::Mark::Kind::Mistake;
-  });
+  const auto mistake = std::ranges::find(
+
+      end.marks, lab::Mark::Kind::Mistake, &lab::Mark::kind);
   if (mistake != end.marks.end()) mistake_us_ = std::min(mistake->time_us, damage_us_);
 
   Card card;

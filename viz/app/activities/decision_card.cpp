@@ -95,7 +95,7 @@ void describe_append_reply(const DecisionPoint& point, const sim::Names& names, 
 
 std::string title_of_lesson(const std::string& name) {
   static const std::vector<ScenarioInfo> kAll = library();
-  const auto found = std::find_if(kAll.begin(), kAll.end(), [&](const ScenarioInfo& info) {
+  const auto found = std::ranges::find_if(kAll, [&](const ScenarioInfo& info) {
     return info.kind == ScenarioInfo::Kind::Lesson && info.name == name;
   });
   return found == kAll.end() ? name : found->title;
@@ -188,10 +188,9 @@ sim::Choice with_answer(const DecisionPoint& point, sim::Choice choice, std::siz
 }
 
 std::size_t right_decisions(const std::vector<classroom::PlayedPoint>& played) {
-  return static_cast<std::size_t>(
-      std::count_if(played.begin(), played.end(), [](const classroom::PlayedPoint& one) {
-        return classroom::first_mistake(one.point, one.choice) == nullptr;
-      }));
+  return static_cast<std::size_t>(std::ranges::count_if(played, [](const classroom::PlayedPoint& one) {
+    return classroom::first_mistake(one.point, one.choice) == nullptr;
+  }));
 }
 
 Card summary_card(const std::vector<classroom::PlayedPoint>& played) {

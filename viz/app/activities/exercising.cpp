@@ -236,10 +236,9 @@ void Exercising::check(const lab::Timeline& timeline) {
 }
 
 bool Exercising::hides(const std::string& event) const {
-  return !solved() &&
-         std::any_of(own_.unsaid.begin(), own_.unsaid.end(), [&](const sim::Property property) {
-           return event.find(std::string(sim::describe(property)) + ": ") != event.npos;
-         });
+  return !solved() && std::ranges::any_of(own_.unsaid, [&](const sim::Property property) {
+    return event.contains(std::string(sim::describe(property)) + ": ");
+  });
 }
 
 void Exercising::keep_quiet(Frame& frame) const {

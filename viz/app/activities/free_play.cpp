@@ -51,11 +51,10 @@ bool FreePlay::run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool 
       if (explains && place.time_us > before.time_us) next_us = std::min(next_us, place.time_us);
     }
     // A moment may come before the first step of its instant.
-    const bool is_named =
-        explains && next_us > before.time_us &&
-        std::any_of(cluster.moments().begin(), cluster.moments().end(), [&](const lab::MomentPlace& place) {
-          return place.follows && place.time_us == next_us;
-        });
+    const bool is_named = explains && next_us > before.time_us &&
+                          std::ranges::any_of(cluster.moments(), [&](const lab::MomentPlace& place) {
+                            return place.follows && place.time_us == next_us;
+                          });
     const bool arrived = is_named ? cluster.seek_place(next_us, sim::Place{}, 1) && !cluster.has_more_now()
                                   : cluster.run_until(next_us, 1);
     is_held_back = cluster.world().steps() == steps_before && cluster.now_us() == before.time_us;
@@ -64,8 +63,8 @@ bool FreePlay::run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool 
       moment = next;
 
     const lab::Records<lab::Mark>& marks = cluster.marks();
-    auto mark = std::partition_point(marks.begin(), marks.end(),
-                                     [&](const lab::Mark& one) { return one.event <= before.event; });
+    auto mark = std::ranges::partition_point(
+        marks, [&](const lab::Mark& one) { return one.event <= before.event; });
     bool lingers = false;
     for (; mark != marks.end() && mark->event <= cluster.event_count(); ++mark) {
       if (stop_at_mark(*mark, breakpoints)) return true;
@@ -92,7 +91,7 @@ bool FreePlay::stop_at_mark(const lab::Mark& mark, std::uint32_t breakpoints) {
   bool two_lead = false;
   if (mark.kind == lab::Mark::Kind::Leader && (breakpoints & kStopAtTwoLeaders) != 0) {
     const Frame here = build_frame(timeline());
-    two_lead = std::count_if(here.members.begin(), here.members.end(), is_leader) > 1;
+    two_lead = std::ranges::count_if(here.members, is_leader) > 1;
   }
   if (!two_lead && !stops_at(breakpoints, mark.kind)) return false;
   bench().say((two_lead ? "Paused, two leaders: " : "Paused: ") + mark.text, false);

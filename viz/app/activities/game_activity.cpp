@@ -364,11 +364,9 @@ void GameActivity::begin_picture(double /*real_s*/) {
 // Returns true if the answers that count have changed.
 bool GameActivity::follow_journal() {
   const auto counts = [&](const classroom::PlayedPoint& one) { return is_recorded(timeline(), one); };
-  if (std::all_of(played_.begin(), played_.end(), counts) &&
-      std::none_of(undone_.begin(), undone_.end(), counts))
-    return false;
+  if (std::ranges::all_of(played_, counts) && std::ranges::none_of(undone_, counts)) return false;
   std::vector<classroom::PlayedPoint> all = std::exchange(played_, {});
-  all.insert(all.end(), undone_.begin(), undone_.end());
+  all.append_range(undone_);
   undone_.clear();
   for (classroom::PlayedPoint& one : all) (counts(one) ? played_ : undone_).push_back(std::move(one));
   return true;

@@ -18,8 +18,7 @@ int state_of(std::string_view part, const std::vector<lab::LessonStep>& steps, s
   while (count-- > 0) {
     if (when != nullptr) *when = count;
     for (const auto* names : {&steps[count].shows, &steps[count].hides}) {
-      if (std::find(names->begin(), names->end(), part) != names->end())
-        return names == &steps[count].shows ? 1 : -1;
+      if (std::ranges::contains(*names, part)) return names == &steps[count].shows ? 1 : -1;
     }
   }
   return 0;
@@ -34,7 +33,7 @@ bool needs_laboratory(const lab::LessonStep& step) {
     return part != "logs" && part != "votes" && part != "values";
   };
   return step.by_hand || !step.settings.empty() || !step.compares.empty() || !step.experiment.empty() ||
-         std::any_of(step.shows.begin(), step.shows.end(), is_panel);
+         std::ranges::any_of(step.shows, is_panel);
 }
 
 bool follows_decisions(Tab tab) { return tab == Tab::Rules || tab == Tab::Code; }
@@ -172,8 +171,7 @@ void LessonActivity::arrange_screen() {
   Sight& sight = bench().sight();
   Selection& selection = bench().selection();
   sight = {shows("story"), shows_server_ = shows("server"), shows("properties"), shows("timeline"), false};
-  const bool is_tour =
-      state_of("signs", steps, 1) < 0 && std::none_of(steps.begin(), steps.end(), needs_laboratory);
+  const bool is_tour = state_of("signs", steps, 1) < 0 && std::ranges::none_of(steps, needs_laboratory);
   selection.guide.mode = is_tour ? Guidance::Mode::Tour : Guidance::Mode::Lesson;
   if (at_ == 0 && dock_tab(selection.tab).side) selection.tab = Tab::Logs;
   std::size_t newest = 0;
@@ -432,7 +430,7 @@ void LessonActivity::back() {
 
 void LessonActivity::will_act(const sim::Command& command) {
   const auto is_served = [&](const sim::Command& asked) { return serves(command, asked); };
-  const bool is_asked_for = now().by_hand && std::any_of(now().acts.begin(), now().acts.end(), is_served);
+  const bool is_asked_for = now().by_hand && std::ranges::any_of(now().acts, is_served);
   if (is_asked_for && phase() != Phase::Detour) return;
   if (!std::exchange(has_strayed_, true) && phase() == Phase::Running) bench().playback().pause();
   bench().cancel_script();
@@ -472,7 +470,7 @@ SettingsAccess LessonActivity::settings() const {
   const auto add = [&](const lab::LessonStep& step) {
     if (step.compares.empty()) return;
     const std::string& name = lab::setting_named(step.compares.substr(0, step.compares.find('=')))->name;
-    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+    if (!std::ranges::contains(names, name)) names.push_back(name);
   };
   if (const lab::LessonStep* step = comparing_step()) add(*step);
   if (!names.empty()) return {SettingsAccess::Kind::Named, std::move(names)};

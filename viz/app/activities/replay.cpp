@@ -23,7 +23,7 @@ std::string title_from_actions(const lab::Timeline& run) {
     const std::string words = item.command.message != 0
                                   ? std::string(lab::action_name(item.command.kind))
                                   : lab::action_in_words(item.command, run.scenario().cluster.names);
-    if (std::find(named.begin(), named.end(), words) != named.end()) continue;
+    if (std::ranges::contains(named, words)) continue;
     if (named.size() == kMaxActions) {
       title += " …";
       break;

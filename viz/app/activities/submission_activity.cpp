@@ -16,9 +16,8 @@ constexpr const char* kOpenAssignmentFirst =
 // Shows the first exercise that has a recording.
 void SubmissionActivity::begin() {
   const auto& all = all_.exercises;
-  const auto recorded = std::find_if(all.begin(), all.end(), [](const classroom::SubmittedWork& one) {
-    return one.work.recording.has_value();
-  });
+  const auto recorded = std::ranges::find_if(
+      all, [](const classroom::SubmittedWork& one) { return one.work.recording.has_value(); });
   if (all.empty()) bench().load(kNewClusterName, new_cluster());
   choose(recorded == all.end() ? 0 : static_cast<std::size_t>(recorded - all.begin()));
   loader().add(judge_all());
@@ -42,9 +41,9 @@ lab::Resumable<> SubmissionActivity::judge_all() {
 }
 
 const lab::Answer* SubmissionActivity::round_of(const classroom::SubmittedTurn& turn) const {
-  const auto found = std::find_if(rounds_.begin(), rounds_.end(), [&](const classroom::AssignedRound& one) {
-    return one.name == turn.round;
-  });
+  const auto found = std::ranges::find(
+
+      rounds_, turn.round, &classroom::AssignedRound::name);
   return found == rounds_.end() ? nullptr : found->answer;
 }
 

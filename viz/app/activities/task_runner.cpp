@@ -141,8 +141,8 @@ bool TaskRunner::open_next_lesson(const std::string& after) {
     return info.kind == ScenarioInfo::Kind::Lesson && !classroom::names_reading(info.name);
   };
   const auto& all = bench_.chrome().scenarios;
-  auto at = std::find_if(all.begin(), all.end(),
-                         [&](const ScenarioInfo& info) { return is_lesson(info) && info.name == after; });
+  auto at = std::ranges::find_if(
+      all, [&](const ScenarioInfo& info) { return is_lesson(info) && info.name == after; });
   if (at != all.end()) at = std::find_if(at + 1, all.end(), is_lesson);
   if (at == all.end()) return false;
   bench_.steer(cmd::OpenLesson{at->name});
@@ -212,14 +212,13 @@ void TaskRunner::open_next_exercise(const std::string& after) {
   }
   // Exercises that are done are passed over.
   const auto& all = classroom::exercises();
-  const auto here = std::find_if(all.begin(), all.end(), [&](const classroom::Exercise& one) {
-    return one.name == classroom::present_name(after);
-  });
+  const auto here = std::ranges::find_if(
+      all, [&](const classroom::Exercise& one) { return one.name == classroom::present_name(after); });
   // A teacher's own exercise has no next one.
   for (std::size_t i = 1; here != all.end() && i <= all.size(); ++i) {
     const classroom::Exercise& next = all[(static_cast<std::size_t>(here - all.begin()) + i) % all.size()];
     const auto& done = bench_.chrome().done;
-    if (std::find(done.begin(), done.end(), next.name) == done.end()) return start_exercise(next, false);
+    if (!std::ranges::contains(done, next.name)) return start_exercise(next, false);
   }
   bench_.selection().wanted_popup = "hand_in";
 }
@@ -252,9 +251,9 @@ bool TaskRunner::reopen_exercise(const std::string& name, const lab::Scenario& s
 }
 
 void TaskRunner::open_task(const std::string& name) {
-  const auto info =
-      std::find_if(bench_.chrome().scenarios.begin(), bench_.chrome().scenarios.end(),
-                   [&](const ScenarioInfo& one) { return one.is_task() && one.name == name; });
+  const auto info = std::ranges::find_if(bench_.chrome().scenarios, [&](const ScenarioInfo& one) {
+    return one.is_task() && one.name == name;
+  });
   bench_.steer(opening(*info));
 }
 

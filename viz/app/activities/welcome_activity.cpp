@@ -30,13 +30,13 @@ constexpr std::array kCaptions{"An election: a candidate asks the other servers 
 classroom::CourseItem next_in_story(const Chrome& chrome) {
   const std::vector<classroom::CourseItem> path = classroom::first_path();
   const auto next =
-      std::find_if(path.begin(), path.end(), [&](const auto& item) { return !chrome.is_done(item.key()); });
+      std::ranges::find_if(path, [&](const auto& item) { return !chrome.is_done(item.key()); });
   return next != path.end() ? *next : path.front();
 }
 
 bool has_role(const sim::World& world, raft::Role role) {
   const std::vector<raft::NodeId> ids = world.members();
-  return std::any_of(ids.begin(), ids.end(), [&](raft::NodeId id) {
+  return std::ranges::any_of(ids, [&](raft::NodeId id) {
     return world.process(id) == sim::ProcessState::Running &&
            world.member(id).status().soft_state.role == role;
   });
@@ -55,7 +55,7 @@ std::string title_of_next(const std::optional<classroom::CourseItem>& item) {
 bool is_welcome_dialog(std::string_view popup) {
   constexpr std::array kDialogs{"course", "ask_raft", "palette", "gallery",    "make_set",
                                 "help",   "hand_in",  "report",  "file_prompt"};
-  return std::find(kDialogs.begin(), kDialogs.end(), popup) != kDialogs.end();
+  return std::ranges::contains(kDialogs, popup);
 }
 
 void WelcomeActivity::begin() {
@@ -111,7 +111,7 @@ void WelcomeActivity::leave() {
   const auto is_down = [&](raft::NodeId id) {
     return timeline().world().process(id) == sim::ProcessState::Crashed;
   };
-  if (std::any_of(ids.begin(), ids.end(), is_down)) bench().notices().report(timeline().act(restart));
+  if (std::ranges::any_of(ids, is_down)) bench().notices().report(timeline().act(restart));
   navigator().leave_welcome();
 }
 

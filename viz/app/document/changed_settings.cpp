@@ -27,7 +27,7 @@ const std::vector<std::string>& ChangedSettings::follow(
              (setting.kind == lab::SettingInfo::Kind::Rule &&
               lab::setting_named(name)->kind == setting.kind);  // the rules share a chip
     };
-    if (std::none_of(names_.begin(), names_.end(), is_same)) names_.push_back(setting.name);
+    if (std::ranges::none_of(names_, is_same)) names_.push_back(setting.name);
   };
   const sim::WorldConfig& start = timeline.scenario().cluster;
   for (const lab::SettingDifference& one : lab::setting_differences(start, timeline.original().cluster)) {

@@ -26,7 +26,7 @@ namespace {
 constexpr const char* kScenarioOfBareLinks = "first_election";
 
 bool has_any_part(const LinkParts& parts, std::initializer_list<const char*> names) {
-  return std::any_of(names.begin(), names.end(), [&](const char* name) { return parts.has(name); });
+  return std::ranges::any_of(names, [&](const char* name) { return parts.has(name); });
 }
 
 bool links_dialog(const LinkParts& parts) {
@@ -426,7 +426,7 @@ base::Status Opener::open_exercise_text(const std::string& name, const std::stri
 base::Status Opener::open_task_set(const std::string& link) {
   catalog_.refresh();
   const std::vector<std::string> names = classroom::names_in_set(link);
-  if (std::any_of(names.begin(), names.end(), classroom::names_reading)) catalog_.add_readings();
+  if (std::ranges::any_of(names, classroom::names_reading)) catalog_.add_readings();
   std::vector<std::string> known;
   for (const ScenarioInfo& info : chrome_.scenarios) {
     if (info.is_task()) known.push_back(info.name);

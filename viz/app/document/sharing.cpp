@@ -270,8 +270,8 @@ void Sharing::export_file(const std::string& word) {
     return host_.embed(story ? as_replay(link->text, *story) : link->text);
   }
   if (!host_.save) return;
-  const auto choice = std::find_if(kExports.begin(), kExports.end(),
-                                   [&](const ExportChoice& one) { return word == one.word; });
+  const auto choice =
+      std::ranges::find_if(kExports, [&](const ExportChoice& one) { return word == one.word; });
   if (choice == kExports.end()) return bench_.say("export: unknown kind \"" + word + "\"", true);
   const bool is_result = choice->view == View::Measure;
   const base::Result<std::string> text = is_result ? views_.chart().file(word) : file_of(word);

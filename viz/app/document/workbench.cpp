@@ -27,8 +27,7 @@ std::string exceeded_limit(const lab::Timeline& runs) {
     return base::grouped(lab::kMaxKeptBranches) + " branches. Delete a branch";
   const auto is_scripted = [](const lab::Action& action) { return !action.step; };
   const std::vector<lab::Action>& actions = runs.scenario().actions;
-  const auto scripted =
-      static_cast<std::size_t>(std::count_if(actions.begin(), actions.end(), is_scripted));
+  const auto scripted = static_cast<std::size_t>(std::ranges::count_if(actions, is_scripted));
   if (scripted + runs.journal().size() > lab::kMaxActions)
     return base::grouped(lab::kMaxActions) + " actions in a branch. Go back to an earlier moment";
   const lab::KeptSession session{"runs", false, false, runs.root_scenario(), runs.kept(), {}};

@@ -180,8 +180,7 @@ bool ScenarioEditor::revise_other(const lab::Scenario& script, std::size_t index
   const auto is_alike = [](const lab::Action& a, const lab::Action& b) {
     return a.command.kind == b.command.kind;
   };
-  if (!std::equal(before.begin(), before.end(), other.actions.begin(), other.actions.end(), is_alike))
-    return false;
+  if (!std::ranges::equal(before, other.actions, is_alike)) return false;
   if (script.actions.size() < before.size()) {
     other.actions.erase(other.actions.begin() + static_cast<std::ptrdiff_t>(index));
   } else {

@@ -26,8 +26,7 @@ std::function<bool(const lab::NamedMoment&)> moments_to_keep(const Workbench& be
   if (!bench.source().timeline().scenario().moments.empty())
     built_in = open_built_in(bench).value_or(lab::Scenario()).moments;
   return [built_in = std::move(built_in)](const lab::NamedMoment& moment) {
-    return std::none_of(built_in.begin(), built_in.end(),
-                        [&](const lab::NamedMoment& one) { return one.name == moment.name; });
+    return !std::ranges::contains(built_in, moment.name, &lab::NamedMoment::name);
   };
 }
 
@@ -44,12 +43,12 @@ void tell_consequences(const lab::Scenario& before, const lab::Scenario& after, 
     warnings = " Replayed from the start with the new setting.";
   }
   const auto names_message = [](const lab::Action& action) { return action.command.message != 0; };
-  if (has_past && std::any_of(after.actions.begin(), after.actions.end(), names_message))
+  if (has_past && std::ranges::any_of(after.actions, names_message))
     warnings += " That changes the messages, so your moves of single messages may fail, or hit others.";
   for (const std::string& warning : after.warnings) warnings += " Warning: " + warning + '.';
   const auto is_skipped = [](const lab::Action& action) { return !action.skip.empty(); };
-  const auto skipped = std::count_if(after.actions.begin(), after.actions.end(), is_skipped);
-  if (skipped > std::count_if(before.actions.begin(), before.actions.end(), is_skipped)) {
+  const auto skipped = std::ranges::count_if(after.actions, is_skipped);
+  if (skipped > std::ranges::count_if(before.actions, is_skipped)) {
     return bench.say(std::to_string(skipped) + (skipped == 1 ? " action is" : " actions are") +
                          " skipped with these settings. The timeline marks them in red." + warnings,
                      false);
@@ -57,7 +56,7 @@ void tell_consequences(const lab::Scenario& before, const lab::Scenario& after, 
   const std::vector<lab::SettingWarning> old = lab::setting_warnings(before.cluster);
   for (const lab::SettingWarning& warning : lab::setting_warnings(after.cluster)) {
     const auto is_same = [&](const lab::SettingWarning& one) { return one.text == warning.text; };
-    if (std::none_of(old.begin(), old.end(), is_same)) return bench.say(warning.text + warnings, false);
+    if (std::ranges::none_of(old, is_same)) return bench.say(warning.text + warnings, false);
   }
   bench.notices().dismiss();
   if (!warnings.empty()) bench.say(warnings.substr(1), false);

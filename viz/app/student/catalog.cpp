@@ -27,7 +27,7 @@ void Catalog::refresh() {
                     text::kYours, entry.line});
   }
   // The sessions of other students and the open one are nothing to manage.
-  if (std::any_of(entries.begin(), entries.end(), [&](const SessionStore::Entry& entry) {
+  if (std::ranges::any_of(entries, [&](const SessionStore::Entry& entry) {
         return entry.place.number != sessions_.place().number && entry.is_for(chrome_.student);
       })) {
     mine.push_back({ScenarioInfo::Kind::Kept, "0", "Manage sessions", text::kKept, text::kYours,
@@ -37,7 +37,7 @@ void Catalog::refresh() {
     own.group = text::kYours;
     mine.push_back(std::move(own));
   }
-  all.insert(all.begin(), mine.begin(), mine.end());
+  all.insert_range(all.begin(), mine);
 }
 
 void Catalog::add_readings() {

@@ -34,15 +34,14 @@ void ImportedTasks::add(classroom::OwnTask task) {
 }
 
 const classroom::OwnTask* ImportedTasks::find(std::string_view name) const {
-  const auto found = std::find_if(all_.begin(), all_.end(),
-                                  [&](const classroom::OwnTask& task) { return task.name == name; });
+  const auto found = std::ranges::find(all_, name, &classroom::OwnTask::name);
   return found == all_.end() ? nullptr : &*found;
 }
 
 base::Result<std::string> ImportedTasks::link_to(const std::vector<std::string>& names) const {
   std::vector<classroom::OwnTask> wanted;
   for (const classroom::OwnTask& task : all_) {
-    if (std::find(names.begin(), names.end(), task.name) != names.end()) wanted.push_back(task);
+    if (std::ranges::contains(names, task.name)) wanted.push_back(task);
   }
   return wanted.empty() ? std::string() : classroom::to_link(wanted);
 }
@@ -63,8 +62,9 @@ std::vector<ScenarioInfo> ImportedTasks::offers() const {
       const lab::Chapter chapter = lab::parse_chapter(task.name + ".md", task.text).value();
       info.kind = ScenarioInfo::Kind::Lesson;
       info.is_chapter = true;
-      info.has_turns = std::any_of(
-          chapter.answers.begin(), chapter.answers.end(),
+      info.has_turns = std::ranges::any_of(
+
+          chapter.answers,
           [](const lab::Answer& one) { return one.run && one.run->puzzle && one.run->has_choice; });
       info.title = chapter.title;
       info.description = lab::plain_text(chapter.introduction);

@@ -65,7 +65,7 @@ bool RecordStore::store(const std::string& name, const std::string& text) const 
 bool RecordStore::set_aside(const std::string& name, const std::string& text,
                             const std::vector<std::string>& lost) {
   constexpr std::size_t kMaxShownBytes = 60;
-  if (std::find(reported_.begin(), reported_.end(), text) == reported_.end()) {
+  if (!std::ranges::contains(reported_, text)) {
     reported_.push_back(text);
     notice_ = lost.empty()
                   ? "Your stored work cannot be read: it is damaged, or from a newer Raftarium."

@@ -15,7 +15,7 @@ std::string key_of_forfeit(const std::string& round) { return "forfeit:" + round
 
 // Returns whether it is new.
 bool add_name(const std::string& name, std::vector<std::string>& names) {
-  if (std::find(names.begin(), names.end(), name) != names.end()) return false;
+  if (std::ranges::contains(names, name)) return false;
   names.push_back(name);
   return true;
 }
@@ -31,12 +31,12 @@ void add_attempt(event::Attempted attempt, const ImportedTasks& imported, Studen
   classroom::SubmittedWork& fresh = attempt.work;
   const std::string name = listed_name(imported, fresh.exercise);
   const auto is_it = [&](const std::string& other) { return listed_name(imported, other) == name; };
-  const auto known = std::find_if(record.exercises.begin(), record.exercises.end(),
-                                  [&](const classroom::SubmittedWork& one) { return is_it(one.exercise); });
+  const auto known = std::ranges::find_if(
+      record.exercises, [&](const classroom::SubmittedWork& one) { return is_it(one.exercise); });
   const bool is_revised = known != record.exercises.end() && known->revision != fresh.revision;
   // If a teacher has changed an exercise since, the student has to solve it again.
   if (is_revised && imported.find(name) != nullptr) std::erase(record.solved, name);
-  const bool was_solved = std::any_of(record.solved.begin(), record.solved.end(), is_it);
+  const bool was_solved = std::ranges::any_of(record.solved, is_it);
   if (attempt.is_solved && !was_solved) record.solved.push_back(name);
   if (known == record.exercises.end()) return record.exercises.push_back(std::move(fresh));
   fresh.attempts = known->attempts += fresh.attempts;
@@ -48,10 +48,9 @@ void add_attempt(event::Attempted attempt, const ImportedTasks& imported, Studen
 
 void take_over(const StudentRecord& other, const ImportedTasks& imported, StudentRecord& record) {
   for (const classroom::SubmittedWork& work : other.exercises) {
-    const bool is_solved =
-        std::any_of(other.solved.begin(), other.solved.end(), [&](const std::string& name) {
-          return listed_name(imported, name) == listed_name(imported, work.exercise);
-        });
+    const bool is_solved = std::ranges::any_of(other.solved, [&](const std::string& name) {
+      return listed_name(imported, name) == listed_name(imported, work.exercise);
+    });
     add_attempt({work, is_solved}, imported, record);
   }
   for (const classroom::SubmittedTurn& turn : other.turns) {
@@ -77,7 +76,7 @@ void give_away(const StudentRecord& given, const ImportedTasks& imported, Studen
 }  // namespace
 
 bool StudentRecord::has_finished(const std::string& key) const {
-  return std::find(finished.begin(), finished.end(), key) != finished.end();
+  return std::ranges::contains(finished, key);
 }
 
 bool StudentRecord::has_forfeited(const std::string& round) const {
@@ -85,8 +84,7 @@ bool StudentRecord::has_forfeited(const std::string& round) const {
 }
 
 const classroom::SubmittedTurn* StudentRecord::turn_in(const std::string& round) const {
-  const auto found = std::find_if(turns.begin(), turns.end(),
-                                  [&](const classroom::SubmittedTurn& one) { return one.round == round; });
+  const auto found = std::ranges::find(turns, round, &classroom::SubmittedTurn::round);
   return found == turns.end() ? nullptr : &*found;
 }
 
@@ -144,10 +142,9 @@ base::Result<StudentRecord> read_record(std::string_view text, std::vector<std::
   if (recovered.lost.empty()) return record;
   // An exercise whose solution is lost must not look solved, because it cannot be submitted.
   std::erase_if(record.solved, [&](const std::string& name) {
-    return std::none_of(record.exercises.begin(), record.exercises.end(),
-                        [&](const classroom::SubmittedWork& one) {
-                          return classroom::present_name(one.exercise) == classroom::present_name(name);
-                        });
+    return std::ranges::none_of(record.exercises, [&](const classroom::SubmittedWork& one) {
+      return classroom::present_name(one.exercise) == classroom::present_name(name);
+    });
   });
   if (lost != nullptr) *lost = std::move(recovered.lost);
   return record;

@@ -78,9 +78,7 @@ StudentWork::Stake StudentWork::stake_in(const AnswerCard& card) const {
     return Stake::None;
   const std::string key = key_of(card);
   const std::vector<StoredRound>& assigned = rounds_of(card.reading->name);
-  if (std::none_of(assigned.begin(), assigned.end(),
-                   [&](const StoredRound& one) { return one.key == key; }))
-    return Stake::None;  // an extra round
+  if (!std::ranges::contains(assigned, key, &StoredRound::key)) return Stake::None;  // an extra round
   return record_.has_point(key) ? Stake::Won : record_.has_forfeited(key) ? Stake::Forfeited : Stake::Open;
 }
 

@@ -15,8 +15,7 @@ constexpr const char* kFollowsPath = "visit path";
 
 bool is_built_in_lesson(const std::string& name) {
   const auto files = embedded::lessons::files();
-  return std::any_of(files.begin(), files.end(),
-                     [&](const embedded::File& file) { return file.name == name + ".md"; });
+  return std::ranges::any_of(files, [&](const embedded::File& file) { return file.name == name + ".md"; });
 }
 
 }  // namespace
@@ -145,7 +144,7 @@ void StudentWork::stay_anonymous() {
 
 const classroom::SubmittedWork* StudentWork::find(const std::string& exercise) const {
   const auto& all = record_.exercises;
-  const auto found = std::find_if(all.begin(), all.end(), [&](const classroom::SubmittedWork& one) {
+  const auto found = std::ranges::find_if(all, [&](const classroom::SubmittedWork& one) {
     return listed_name(imported_, one.exercise) == listed_name(imported_, exercise);
   });
   return found == all.end() ? nullptr : &*found;
@@ -154,7 +153,7 @@ const classroom::SubmittedWork* StudentWork::find(const std::string& exercise) c
 void StudentWork::add(classroom::SubmittedWork fresh, bool solved) {
   catch_up();
   const std::string name = listed_name(imported_, fresh.exercise);
-  if (std::count(chrome_.done.begin(), chrome_.done.end(), name) > 0) practice_[name] = fresh.work;
+  if (std::ranges::contains(chrome_.done, name)) practice_[name] = fresh.work;
   record(event::Attempted{std::move(fresh), solved});
 }
 

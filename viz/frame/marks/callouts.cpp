@@ -109,9 +109,8 @@ class CalloutList {
     const bool has_list_of_reads = add_list_of_reads();
     if (!has_list_of_reads && !add_stale_read() && !member_.step_down) add_election();
     // The stage has room for one tally, and takes the first.
-    const bool follows_read =
-        std::any_of(frame_.members.begin(), frame_.members.end(),
-                    [this](const MemberView& one) { return followed_read(frame_, one) != nullptr; });
+    const bool follows_read = std::ranges::any_of(
+        frame_.members, [this](const MemberView& one) { return followed_read(frame_, one) != nullptr; });
     if (follows_read && !has_list_of_reads) add_read();
     if (is_leader(member_)) add_write(follows_read);
     if (!follows_read && !has_list_of_reads) add_read();
@@ -132,9 +131,7 @@ class CalloutList {
   }
 
   bool just_did(lab::Mark::Kind kind) const {
-    const auto end =
-        std::upper_bound(frame_.marks.begin(), frame_.marks.end(), frame_.event,
-                         [](std::uint64_t event, const lab::Mark& mark) { return event < mark.event; });
+    const auto end = std::ranges::upper_bound(frame_.marks, frame_.event, {}, &lab::Mark::event);
     for (auto at = std::make_reverse_iterator(end);
          at != frame_.marks.rend() && is_recent(frame_, at->time_us); ++at) {
       if (at->kind == kind && at->node == member_.id) return true;
@@ -155,11 +152,9 @@ class CalloutList {
     const EntryView* last = entry_at(member_, status_.last_index);
     const bool has_written =
         last != nullptr && last->term == status_.hard_state.term && last->kind != EntryView::Kind::NoOp;
-    const bool is_new = !has_written &&
-                        std::none_of(status_.progress.begin(), status_.progress.end(), has_replied) &&
+    const bool is_new = !has_written && std::ranges::none_of(status_.progress, has_replied) &&
                         just_did(lab::Mark::Kind::Leader) && !just_did(lab::Mark::Kind::Commit);
-    const bool is_asked_for =
-        choice_.votes && std::none_of(member_.entries.begin(), member_.entries.end(), is_change);
+    const bool is_asked_for = choice_.votes && std::ranges::none_of(member_.entries, is_change);
     if (won == frame_.leaders.rend() || !(is_new || is_asked_for)) return;
     add_count(Counted::Votes, "votes",
               [&](raft::NodeId id) { return won->voters.test(static_cast<std::size_t>(id.value())); });
@@ -191,10 +186,9 @@ class CalloutList {
         return peer != nullptr && peer->match >= index;
       };
     };
-    const auto own =
-        std::find_if(member_.entries.begin(), member_.entries.end(), [&](const EntryView& entry) {
-          return entry.index > status_.hard_state.commit && entry.term == status_.hard_state.term;
-        });
+    const auto own = std::ranges::find_if(member_.entries, [&](const EntryView& entry) {
+      return entry.index > status_.hard_state.commit && entry.term == status_.hard_state.term;
+    });
     if (own == member_.entries.end()) {
       const EntryView* last = entry_at(member_, status_.hard_state.commit);
       // The configuration may have changed since.
@@ -297,8 +291,7 @@ class CalloutList {
     const ReadView* last = nullptr;
     bool differ = false;
     for (const ReadView& read : member_.reads) {
-      const auto request = std::find_if(frame_.requests.begin(), frame_.requests.end(),
-                                        [&](const RequestView& one) { return one.id == read.request; });
+      const auto request = std::ranges::find(frame_.requests, read.request, &RequestView::id);
       if (read.is_of_load || request == frame_.requests.end()) continue;
       list.push_back(row_of_read(read, *request));
       differ =
@@ -433,8 +426,8 @@ class CalloutList {
   // Names the badges.
   void add_faults() {
     const auto has_link = [&](raft::NodeId LinkView::* end) {
-      return std::any_of(frame_.links.begin(), frame_.links.end(),
-                         [&](const LinkView& link) { return link.*end == member_.id && !link.cut; });
+      return std::ranges::any_of(
+          frame_.links, [&](const LinkView& link) { return link.*end == member_.id && !link.cut; });
     };
     // Its region looks the same as after a cut in both directions.
     if (frame_.islands.size() > 1 && has_link(&LinkView::from) != has_link(&LinkView::to))
@@ -566,8 +559,8 @@ RegionLabel label_of_region(const Frame& frame, const std::vector<raft::NodeId>&
     return runs_here(member.id) && share_of(member.status.conf_state, runs_here).decides();
   };
   const bool is_stuck = counts_majorities(frame) && frame.violations == 0 &&
-                        std::none_of(frame.members.begin(), frame.members.end(), counts_others);
-  if (here.decides() && std::none_of(group.begin(), group.end(), runs_here))
+                        std::ranges::none_of(frame.members, counts_others);
+  if (here.decides() && std::ranges::none_of(group, runs_here))
     return {"this side has crashed", false, is_stuck};
   if (here.decides()) return {"only " + count(running, runs_here) + " running here", false, is_stuck};
   return {(!configuration.voters_outgoing.empty() ? "no joint majority: "

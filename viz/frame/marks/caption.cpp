@@ -11,7 +11,7 @@ namespace {
 
 // A link or an image tells of the gravest violation, however long ago it was. A step tells only of its own.
 const ViolationView* violation_to_tell(const Frame& frame, const DecisionMark* decision) {
-  const auto own = std::find_if(frame.broken.begin(), frame.broken.end(), [&](const ViolationView& one) {
+  const auto own = std::ranges::find_if(frame.broken, [&](const ViolationView& one) {
     return decision != nullptr && one.event == decision->event;
   });
   if (own != frame.broken.end()) return &*own;

@@ -108,7 +108,7 @@ void describe_drop(const ReplayedStep& step, const sim::Command& drop, DecisionM
 // The story has the words for actions and for what happens outside the core.
 void describe_as_told(const ReplayedStep& step, DecisionMark& mark) {
   const lab::Records<lab::StoryLine> story = step.timeline.story(SIZE_MAX);
-  const auto line = std::partition_point(story.begin(), story.end(), [&](const lab::StoryLine& one) {
+  const auto line = std::ranges::partition_point(story, [&](const lab::StoryLine& one) {
     return one.event < mark.event || (one.event == mark.event && one.time_us < mark.time_us);
   });
   if (line == story.end() || line->event != mark.event || line->time_us != mark.time_us) return;
@@ -249,7 +249,7 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
     mark.cause = Cause::Message;
     mark.peer = step.message->from;
     mark.message = *step.message;
-    mark.is_ignored = std::any_of(world.events().begin(), world.events().end(), [](const sim::Event& one) {
+    mark.is_ignored = std::ranges::any_of(world.events(), [](const sim::Event& one) {
       return one.raft.kind == raft::Event::Kind::MessageIgnored ||
              one.raft.refusal == raft::Refusal::LeaderLease;
     });

@@ -32,8 +32,9 @@ ChosenStep choose_step(lab::Run run, const lab::Journal& journal, std::uint64_t 
   std::int64_t chosen_us = 0;
   raft::NodeId rejecter;  // if the chosen step has rejected entries
   const auto server_with = [&](raft::Event::Kind kind) {
-    const auto found = std::find_if(
-        world.events().begin(), world.events().end(),
+    const auto found = std::ranges::find_if(
+
+        world.events(),
         [&](const sim::Event& one) { return one.kind == sim::Event::Kind::Raft && one.raft.kind == kind; });
     return found == world.events().end() ? raft::kNone : found->node;
   };
@@ -54,8 +55,8 @@ ChosenStep choose_step(lab::Run run, const lab::Journal& journal, std::uint64_t 
 
 void add_story_line(const ReplayedStep& step, DecisionMark& mark) {
   const lab::Records<lab::StoryLine> story = step.timeline.story(SIZE_MAX);
-  auto line = std::partition_point(story.begin(), story.end(),
-                                   [&](const lab::StoryLine& one) { return one.event < mark.event; });
+  auto line = std::ranges::partition_point(
+      story, [&](const lab::StoryLine& one) { return one.event < mark.event; });
   int highest = -1;
   for (; line != story.end() && line->event == mark.event && line->time_us == mark.time_us; ++line) {
     const bool is_its = line->node == mark.server || (line->request != 0 && line->request == mark.request);

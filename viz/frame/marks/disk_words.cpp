@@ -16,13 +16,12 @@ Words outcome_in_words(const MemberView& member) {
   if (!member.storage.crash->lost_snapshot.is_zero()) words += "the snapshot is lost";
   for (const State state : {State::Kept, State::Torn, State::Lost}) {
     const auto has_it = [&](const StoredEntry& one) { return one.state == state; };
-    const auto count = std::count_if(entries.begin(), entries.end(), has_it);
+    const auto count = std::ranges::count_if(entries, has_it);
     if (count == 0) continue;
-    words +=
-        (words.empty() ? "" : ", ") +
-        (count == 1 ? name_of_entry(std::find_if(entries.begin(), entries.end(), has_it)->entry) + " is "
-                    : digits(count) + " are ") +
-        name_of(state);
+    words += (words.empty() ? "" : ", ") +
+             (count == 1 ? name_of_entry(std::ranges::find_if(entries, has_it)->entry) + " is "
+                         : digits(count) + " are ") +
+             name_of(state);
   }
   return words;
 }

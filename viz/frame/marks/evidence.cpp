@@ -100,8 +100,7 @@ bool was_in_favour(const ReplayedStep& step, const raft::Decision& count, const 
   const raft::Message* reply =
       step.message != nullptr && step.message->from == voter && !step.message->reject ? step.message
                                                                                       : nullptr;
-  const auto known = std::find_if(before.progress.begin(), before.progress.end(),
-                                  [&](const raft::ProgressView& one) { return one.id == voter; });
+  const auto known = std::ranges::find(before.progress, voter, &raft::ProgressView::id);
   if (count.rule == raft::Rule::Commit) {
     return (reply != nullptr && reply->index >= index_in(count, 0)) ||
            step.after.member(count.node).node().match(voter) >= index_in(count, 0) ||
@@ -128,8 +127,7 @@ constexpr std::array<CountingRule, 5> kCountingRules{{
 }};
 
 const CountingRule* counting_rule(const raft::Decision& decision) {
-  const auto row = std::find_if(kCountingRules.begin(), kCountingRules.end(),
-                                [&](const CountingRule& one) { return one.rule == decision.rule; });
+  const auto row = std::ranges::find(kCountingRules, decision.rule, &CountingRule::rule);
   return row == kCountingRules.end() ? nullptr : &*row;
 }
 
@@ -145,7 +143,7 @@ std::string title_of_tally(const ReplayedStep& step, const raft::Decision& count
   }
   if (count.rule == raft::Rule::CheckQuorum) {
     const sim::World& now = step.timeline.world();
-    const bool has_stopped = std::any_of(count.counted.begin(), count.counted.end(), [&](raft::NodeId id) {
+    const bool has_stopped = std::ranges::any_of(count.counted, [&](raft::NodeId id) {
       return id != mark.server && contains(now.members(), id) &&
              (now.process(id) != sim::ProcessState::Running || !now.network().connected(id, mark.server));
     });

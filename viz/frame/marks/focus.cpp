@@ -116,9 +116,7 @@ bool FocusPicker::is_live(const Streak& streak, std::int64_t now_us) const {
   return streak.count > 0 && now_us - streak.last_us < 8 * timeout_us_;
 }
 
-bool FocusPicker::follows(std::uint64_t request) const {
-  return std::find(followed_.begin(), followed_.end(), request) != followed_.end();
-}
+bool FocusPicker::follows(std::uint64_t request) const { return std::ranges::contains(followed_, request); }
 
 void FocusPicker::extend(Streak& streak, const Focus& event) const {
   if (!is_live(streak, event.time_us) || streak.is_pre_vote != event.is_pre_vote)

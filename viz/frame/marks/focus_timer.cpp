@@ -68,14 +68,14 @@ bool FlashGuard::pass(double clock_s, Frame& frame) {
     has_changed = true;
   }
   const auto has_to_wait = [&](const Watched& one) { return clock_s < one.next_change_s(); };
-  if (has_changed && std::any_of(watched_.begin(), watched_.end(), has_to_wait))
+  if (has_changed && std::ranges::any_of(watched_, has_to_wait))
     held_ = {frame.members, frame.links, frame.islands, frame.requests};
   return true;
 }
 
 void FocusTimer::read_story(const lab::Timeline& timeline) {
   const lab::Records<lab::StoryLine> story = timeline.story(kLinesLookedBack);
-  const auto first = std::partition_point(story.begin(), story.end(), [&](const lab::StoryLine& line) {
+  const auto first = std::ranges::partition_point(story, [&](const lab::StoryLine& line) {
     return line.event <= event_ && line.time_us <= time_us_;  // a wait is told between two events
   });
   for (auto line = first; line != story.end(); ++line) {

@@ -40,8 +40,7 @@ Words list_of_servers(const Frame& frame, const ServerSet& servers) {
 }
 
 const RequestView* request_of(const Focus& focus, const Frame& frame) {
-  const auto found = std::find_if(frame.requests.begin(), frame.requests.end(),
-                                  [&](const RequestView& one) { return one.id == focus.request; });
+  const auto found = std::ranges::find(frame.requests, focus.request, &RequestView::id);
   return found == frame.requests.end() ? nullptr : &*found;
 }
 
@@ -73,7 +72,7 @@ Words old_leader_beside(const Frame& frame, const MemberView& leader) {
 }
 
 bool can_elect(const Frame& frame) {
-  return std::any_of(frame.members.begin(), frame.members.end(), [&](const MemberView& one) {
+  return std::ranges::any_of(frame.members, [&](const MemberView& one) {
     return one.process == Process::Running && reached_by(frame, one).decides();
   });
 }
@@ -127,8 +126,7 @@ Caption caption_of_state(const Frame& frame) {
 }
 
 Caption caption_of_load(const Frame& frame) {
-  const auto stale = std::count_if(frame.requests.begin(), frame.requests.end(),
-                                   [](const RequestView& one) { return one.stale; });
+  const auto stale = std::ranges::count_if(frame.requests, &RequestView::stale);
   const std::size_t waiting = count_waiting(frame);
   const std::uint64_t sent = frame.requests.empty() ? 0 : frame.requests.back().id;
   Words why = digits(waiting) + (waiting == kRequestsShown ? " or more waiting. " : " waiting. ");
@@ -178,12 +176,12 @@ Words why_term_stays(const Focus& focus, const Frame& frame) {
 Caption caption_of_campaigns(const Focus& focus, const Frame& frame) {
   const bool is_one = focus.servers.count() == 1;
   const auto is_overtaken = [&](const MemberView& one) {
-    return std::any_of(frame.members.begin(), frame.members.end(), [&](const MemberView& other) {
+    return std::ranges::any_of(frame.members, [&](const MemberView& other) {
       return is_among_servers(focus.servers, other.id) &&
              other.status.hard_state.term > one.status.hard_state.term;
     });
   };
-  const auto first = std::find_if(frame.members.begin(), frame.members.end(), [&](const MemberView& one) {
+  const auto first = std::ranges::find_if(frame.members, [&](const MemberView& one) {
     return is_among_servers(focus.servers, one.id) &&
            (is_one || (one.status.soft_state.role != raft::Role::Follower && !is_overtaken(one)));
   });
@@ -203,8 +201,8 @@ Caption caption_of_campaigns(const Focus& focus, const Frame& frame) {
 
 bool has_confirmed(const MemberView& leader, raft::NodeId id, raft::Index index) {
   const std::vector<raft::ProgressView>& all = leader.status.progress;
-  return std::any_of(all.begin(), all.end(),
-                     [&](const raft::ProgressView& one) { return one.id == id && one.match >= index; });
+  return std::ranges::any_of(
+      all, [&](const raft::ProgressView& one) { return one.id == id && one.match >= index; });
 }
 
 Caption words_of_focus(const Focus& focus, const Frame& frame) {
@@ -287,7 +285,7 @@ bool is_current(const Focus& focus, const Frame& frame) {
     case Topic::StepDown:
       return !leads;
     case Topic::SnapshotSent:
-      return std::any_of(frame.messages.begin(), frame.messages.end(), [&](const MessageView& view) {
+      return std::ranges::any_of(frame.messages, [&](const MessageView& view) {
         return view.message.type == raft::MessageType::MsgSnap && view.message.from == focus.server;
       });
     default:

@@ -45,7 +45,7 @@ class HarmFinder {
       return one.property == sim::Property::Durability ||
              (sim::does_harm(one.property) && one.property != sim::Property::ElectionSafety);
     };
-    if (std::none_of(violations_.begin(), violations_.end(), is_of_entries)) return;
+    if (std::ranges::none_of(violations_, is_of_entries)) return;
     for (const lab::LogChange& change : history.log_changes) {
       if (change.event > frame_.event) break;
       // A crash may take an entry that others have committed without this server.
@@ -77,8 +77,8 @@ class HarmFinder {
       if (seen[property] || violation.nodes.empty() || violation.nodes.front() == raft::kNone) continue;
       seen.set(property);
       std::string note = harm_note(violation, frame_.names);
-      if (note.empty() && std::none_of(frame_.members.begin(), frame_.members.end(),
-                                       [](const MemberView& one) { return one.harm.any(); }))
+      if (note.empty() &&
+          std::ranges::none_of(frame_.members, [](const MemberView& one) { return one.harm.any(); }))
         note = violation.property == sim::Property::OneVote
                    ? "voted before saving its state"
                    : base::text("violated: ", sim::describe(violation.property));
@@ -99,8 +99,8 @@ class HarmFinder {
 
   // One copy of the first lost entry, if possible on a server that has applied it.
   void add_kept() {
-    const auto loser = std::find_if(frame_.members.begin(), frame_.members.end(),
-                                    [](const MemberView& one) { return !one.harm.lost.empty(); });
+    const auto loser =
+        std::ranges::find_if(frame_.members, [](const MemberView& one) { return !one.harm.lost.empty(); });
     if (loser == frame_.members.end()) return;
     const EntryView& lost = loser->harm.lost.front();
     MemberView* keeper = nullptr;
@@ -119,7 +119,7 @@ class HarmFinder {
   }
 
   bool is_named(raft::NodeId id, sim::Property property) const {
-    return std::any_of(violations_.begin(), violations_.end(), [&](const sim::Violation& one) {
+    return std::ranges::any_of(violations_, [&](const sim::Violation& one) {
       return one.property == property && contains(one.nodes, id);
     });
   }
@@ -158,7 +158,7 @@ class HarmFinder {
   bool has_applied(const MemberView& server, const EntryView& entry) const {
     if (server.process != Process::Crashed) return entry.index <= server.status.applied;
     return world_.checkers().committed_term(entry.index) == entry.term &&
-           std::any_of(violations_.begin(), violations_.end(), [&](const sim::Violation& one) {
+           std::ranges::any_of(violations_, [&](const sim::Violation& one) {
              const bool is_of_entries = one.property == sim::Property::StateMachineSafety ||
                                         one.property == sim::Property::LeaderCompleteness;
              return is_of_entries && one.nodes.size() == 2 && one.nodes.back() == server.id;
@@ -166,8 +166,7 @@ class HarmFinder {
   }
 
   static std::string value_at(const MemberView& server, const std::string& key) {
-    const auto pair = std::find_if(server.store.begin(), server.store.end(),
-                                   [&](const kv::KeyValue& one) { return one.key == key; });
+    const auto pair = std::ranges::find(server.store, key, &kv::KeyValue::key);
     return pair == server.store.end() ? "no " + key : kept_without_padding(text_of(*pair));
   }
 
@@ -206,7 +205,7 @@ class HarmFinder {
       return false;
     const std::vector<kv::KeyValue>& larger =
         one.store.size() < other.store.size() ? other.store : one.store;
-    return std::any_of(larger.begin(), larger.end(), [&](const kv::KeyValue& pair) {
+    return std::ranges::any_of(larger, [&](const kv::KeyValue& pair) {
       return mark_if_different(one, value_at(one, pair.key), other, value_at(other, pair.key));
     });
   }

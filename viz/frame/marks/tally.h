@@ -36,8 +36,7 @@ inline const char* title_of_check_quorum(const raft::Status& leader) {
     return peer.id != leader.id && peer.recent_active && peer.match.is_zero() &&
            !leader.hard_state.commit.is_zero();
   };
-  return std::any_of(leader.progress.begin(), leader.progress.end(), may_be_new) ? "replied, or new"
-                                                                                 : "replied";
+  return std::ranges::any_of(leader.progress, may_be_new) ? "replied, or new" : "replied";
 }
 
 // Counts the voters for which `has` is true.

@@ -100,11 +100,10 @@ bool has_entries_already(const ReplayedStep& step, const raft::Decision& consist
   if (!consistency.taken || step.message == nullptr || step.message->entries.empty() ||
       step.find(raft::Rule::AppendNew) != nullptr || step.find(raft::Rule::AppendConflict) != nullptr)
     return false;
-  return std::all_of(step.message->entries.begin(), step.message->entries.end(),
-                     [&](const raft::Entry& sent) {
-                       const auto own = entry_in(step.after, consistency.node, sent.index);
-                       return own && own->term == sent.term;
-                     });
+  return std::ranges::all_of(step.message->entries, [&](const raft::Entry& sent) {
+    const auto own = entry_in(step.after, consistency.node, sent.index);
+    return own && own->term == sent.term;
+  });
 }
 
 DecisionMark::Sentence sentence_of_known_entries(const ReplayedStep& step, raft::NodeId follower) {

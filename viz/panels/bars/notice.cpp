@@ -26,7 +26,7 @@ Passing<NoticeObstacle> notice_obstacles(const Ui& ui) {
   for (const auto& [region, area] : ui.regions().sorted()) {
     const std::string_view name = std::string_view(region).substr(region.starts_with("b.") ? 2 : 0);
     const auto is_any = [&](std::initializer_list<std::string_view> prefixes) {
-      return std::any_of(prefixes.begin(), prefixes.end(), [&](auto one) { return name.starts_with(one); });
+      return std::ranges::any_of(prefixes, [&](auto one) { return name.starts_with(one); });
     };
     if (is_any({"joint.label", "cut.label", "heal.", "stage.", "offer.", "client"})) {
       all.push_back({area.inset(-6, -6), 200});

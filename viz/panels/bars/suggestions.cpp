@@ -62,7 +62,7 @@ float width_of_move_buttons(const Ui& ui) {
 // Their buttons then stay, or a press too many would hit whatever has taken their place.
 bool has_just_moved(const Frame& frame) {
   const std::vector<std::size_t>& now = frame.waiting.actions;
-  return frame.actions != nullptr && std::any_of(now.begin(), now.end(), [&](std::size_t number) {
+  return frame.actions != nullptr && std::ranges::any_of(now, [&](std::size_t number) {
            const lab::ActionMark& mark = frame.actions->at(number);
            return mark.event == frame.event && sim::is_move(mark.action.command);
          });

@@ -74,9 +74,7 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
 }
 
 void draw_branch_button(const Frame& frame, Selection& selection, Ui& ui, const Rect& area) {
-  const auto current =
-      std::find_if(frame.branches.begin(), frame.branches.end(),
-                   [&](const lab::BranchView& branch) { return branch.id == frame.branch; });
+  const auto current = std::ranges::find(frame.branches, frame.branch, &lab::BranchView::id);
   const Words words = digits(static_cast<std::size_t>(current - frame.branches.begin()) + 1) + "/" +
                       digits(frame.branches.size());
   if (draw_picker(ui, area, "branches", words, "", text::kBranches, Icon::Branch))

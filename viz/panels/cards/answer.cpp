@@ -42,7 +42,7 @@ class CourseTerms {
  private:
   void add(const lab::Answer& answer) {
     for (const lab::TermPlace& place : lab::terms_in(lab::plain_text(answer.text))) {
-      if (std::find(terms_.begin(), terms_.end(), place.term) == terms_.end()) terms_.push_back(place.term);
+      if (!std::ranges::contains(terms_, place.term)) terms_.push_back(place.term);
     }
     counts_.push_back(terms_.size());
   }

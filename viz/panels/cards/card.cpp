@@ -255,8 +255,7 @@ bool leaves_by_corner(const Card& card, const Ui& ui, float width) {
 }
 
 bool has_chosen(const Card& card) {
-  return std::any_of(card.choices.begin(), card.choices.end(),
-                     [](const Card::Choice& choice) { return choice.mark == Card::Choice::Mark::Chosen; });
+  return std::ranges::contains(card.choices, Card::Choice::Mark::Chosen, &Card::Choice::mark);
 }
 
 bool is_asking(const Card& card) { return !card.questions.empty() && card.verdict.empty(); }

@@ -54,7 +54,7 @@ std::vector<PuzzleButton> buttons_of(const DockRoom& room) {
     all.push_back({"card.start_over", "Start over", CardButton::StartOver, true, false, has_moves});
   if (puzzle.is_open) {
     const std::vector<lab::BoardSwitch>& switches = room.selection.answer->spec().puzzle->switches;
-    const bool has_broken = std::any_of(switches.begin(), switches.end(), [&](const lab::BoardSwitch& one) {
+    const bool has_broken = std::ranges::any_of(switches, [&](const lab::BoardSwitch& one) {
       return room.chrome.is_done(classroom::key_of_broken_rule(one));
     });
     all.push_back({"card.give_up", has_broken ? "Finish" : "I give up", CardButton::GiveUp, true, false,
@@ -90,8 +90,8 @@ void press(const DockRoom& room, const PuzzleButton& button, const Rect& box) {
 
 // What the reader clicks for the next move. The open board has its drops at the servers.
 Words invitation_to(const lab::Moves& possible, const DockRoom& room) {
-  const auto at_messages = static_cast<std::size_t>(std::count_if(
-      possible.begin(), possible.end(), [](const lab::Move& move) { return move.to != raft::kNone; }));
+  const auto at_messages = static_cast<std::size_t>(
+      std::ranges::count_if(possible, [](const lab::Move& move) { return move.to != raft::kNone; }));
   const char* what = at_messages == 0 || room.selection.guide.outlook ? "a server"
                      : at_messages == possible.size()                 ? "a message"
                                                                       : "a server or a message";
@@ -244,9 +244,7 @@ void lay_out_record(const AnswerCard& card, const Chrome& chrome, Column& column
   const bool is_own = card.friends_result.empty();
   const std::vector<std::string> keys =
       is_own ? chrome.followed : classroom::keys_in_result(card.friends_result);
-  const auto has = [&](const std::string& key) {
-    return std::find(keys.begin(), keys.end(), key) != keys.end();
-  };
+  const auto has = [&](const std::string& key) { return std::ranges::contains(keys, key); };
   Ui& ui = column.ui;
   const Theme& theme = ui.theme();
   using Marks =
@@ -258,7 +256,7 @@ void lay_out_record(const AnswerCard& card, const Chrome& chrome, Column& column
   for (const lab::Answer& answer : chapter.answers) {
     if (!answer.run || !answer.run->puzzle) continue;
     for (const lab::BoardSwitch& one : answer.run->puzzle->switches)
-      rules.emplace_back(std::find(ids.begin(), ids.end(), one.round) - ids.begin() + 1,
+      rules.emplace_back(std::ranges::find(ids, one.round) - ids.begin() + 1,
                          has(classroom::key_of_broken_rule(one)));
     if (!answer.run->has_choice) continue;
     ids.push_back(answer.id);
@@ -267,7 +265,7 @@ void lay_out_record(const AnswerCard& card, const Chrome& chrome, Column& column
   }
   const auto add_row = [&](const char* what, const Marks& marks, const char* region) {
     const auto count = static_cast<std::size_t>(
-        std::count_if(marks.begin(), marks.end(), [](const auto& mark) { return mark.second; }));
+        std::ranges::count_if(marks, [](const auto& mark) { return mark.second; }));
     const Pen pen = ui.medium(type::kBody + 1, theme.text);
     const Words words = what + (": " + digits(count)) + " of " + digits(marks.size());
     const float beside = column.width >= 620 ? 350 : 0;

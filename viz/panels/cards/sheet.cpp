@@ -29,8 +29,7 @@ struct SheetLine {
 };
 
 bool has_rule(const lab::Protocol& protocol, const std::string& id) {
-  return std::any_of(protocol.begin(), protocol.end(),
-                     [&](const lab::ProtocolLine& one) { return one.id == id; });
+  return std::ranges::contains(protocol, id, &lab::ProtocolLine::id);
 }
 
 Passing<SheetLine> lines_of_sheet(const AnswerCard& card, const lab::Protocol& protocol, bool has_grown) {
@@ -104,8 +103,7 @@ bool draw_line_switch(const DockRoom& room, const SheetLine& line, Rect& row) {
   const AnswerCard& card = *room.selection.answer;
   if (!card.spec().puzzle || room.chrome.card->steps == 0) return false;
   const std::vector<lab::BoardSwitch>& all = card.spec().puzzle->switches;
-  const auto found = std::find_if(all.begin(), all.end(),
-                                  [&](const lab::BoardSwitch& one) { return one.round == line.name; });
+  const auto found = std::ranges::find(all, line.name, &lab::BoardSwitch::round);
   if (found == all.end()) return false;
   Ui& ui = room.ui;
   const auto index = static_cast<std::size_t>(found - all.begin());

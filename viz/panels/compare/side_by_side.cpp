@@ -111,8 +111,8 @@ void draw_outcomes(const SideView& side, const SideView& other, Ui& ui, Rect are
   const bool compares_dialects = side.frame->cluster->dialect != other.frame->cluster->dialect;
   const OutcomeKeys& keys = compares_dialects ? kDialectOutcomes : kUsualOutcomes;
   const auto row_of = [&](const SideView& run, std::size_t i) -> const lab::OutcomeRow& {
-    return *std::find_if(run.outcomes.begin(), run.outcomes.end(),
-                         [&](const lab::OutcomeRow& row) { return row.key == keys.at(i); });
+    return *std::ranges::find_if(run.outcomes,
+                                 [&](const lab::OutcomeRow& row) { return row.key == keys.at(i); });
   };
   const std::size_t count = keys.size();
   const Pen label = ui.regular(type::kSmall, theme.muted);
@@ -177,8 +177,7 @@ void draw_side_top(const SidesRoom& room, std::size_t which, const Rect& area) {
 
 bool has_entries(const SideView& side) {
   const std::vector<MemberView>& members = side.frame->members;
-  return std::any_of(members.begin(), members.end(),
-                     [](const MemberView& one) { return !one.entries.empty(); });
+  return std::ranges::any_of(members, [](const MemberView& one) { return !one.entries.empty(); });
 }
 
 void draw_side_caption(const SidesRoom& room, std::size_t which, Selection& selection,

@@ -16,9 +16,8 @@ using Tasks = std::vector<const ScenarioInfo*>;
 Tasks tasks_of(const Chrome& chrome) {
   Tasks tasks;
   for (const std::string& name : chrome.set->names) {
-    const auto at =
-        std::find_if(chrome.scenarios.begin(), chrome.scenarios.end(),
-                     [&](const ScenarioInfo& info) { return info.is_task() && info.name == name; });
+    const auto at = std::ranges::find_if(
+        chrome.scenarios, [&](const ScenarioInfo& info) { return info.is_task() && info.name == name; });
     if (at != chrome.scenarios.end()) tasks.push_back(&*at);
   }
   return tasks;
@@ -89,8 +88,7 @@ void draw_assignment_head(const Tasks& tasks, const Chrome& chrome, Ui& ui, Rect
   Rect head = rest.cut_top(!is_roomy ? 44.0F : ui.narrow() ? 124.0F : 156.0F);
   if (is_roomy && !ui.narrow()) draw_emblem(ui, head.cut_right(head.h).inset(6, 6));
   const bool counts_turns =
-      chrome.set->counts_turns &&
-      std::any_of(tasks.begin(), tasks.end(), [](const ScenarioInfo* info) { return info->has_turns; });
+      chrome.set->counts_turns && std::ranges::any_of(tasks, &ScenarioInfo::has_turns);
   if (is_roomy) draw_brand(ui, {head.x, head.cut_top(ui.narrow() ? 36 : 48).center().y}, Align::Left);
   const Pen title = ui.semibold(ui.narrow() ? type::kTitle : 28, theme.text);
   const std::string_view name = chrome.set->title.empty() ? text::kAssignment : chrome.set->title.c_str();
@@ -119,7 +117,7 @@ bool draw_assignment_buttons(const Tasks& tasks, const ScenarioInfo* next, const
     const auto progress = chrome.rounds.find(info->name);
     return chrome.is_done(info->name) || (progress != chrome.rounds.end() && progress->second.done > 0);
   };
-  const bool has_begun = std::any_of(tasks.begin(), tasks.end(), is_begun);
+  const bool has_begun = std::ranges::any_of(tasks, is_begun);
   const bool starts =
       next != nullptr && press("gallery.start", has_begun ? text::kContinue : "Start", "", Style::Primary);
   if (chrome.has_points(*chrome.set) &&
@@ -159,8 +157,8 @@ const ScenarioInfo* draw_assignment(const Chrome& chrome, Selection& selection, 
   const Tasks tasks = tasks_of(chrome);
   if (selection.presenting && !tasks.empty() && !chrome.has_points(*chrome.set))
     return draw_title_slide(tasks, chrome, ui, area) ? tasks.front() : nullptr;
-  const auto open = std::find_if(tasks.begin(), tasks.end(),
-                                 [&](const ScenarioInfo* info) { return !chrome.is_done(info->name); });
+  const auto open =
+      std::ranges::find_if(tasks, [&](const ScenarioInfo* info) { return !chrome.is_done(info->name); });
   const ScenarioInfo* next = open == tasks.end() ? nullptr : *open;
   Rect rest = area.inset(std::max(8.0F, (area.w - kWidestAssignment) / 2), 0);
   float wanted = 0;

@@ -44,7 +44,7 @@ struct CourseContents {
       const lab::Answer& answer = *classroom::find_answer(item.name).answer;
       return answer.run && answer.run->is_finale();
     };
-    items.erase(std::find_if(items.begin(), items.end(), is_finale), items.end());
+    items.erase(std::ranges::find_if(items, is_finale), items.end());
     return items;
   }
 
@@ -96,8 +96,8 @@ struct CourseContents {
     column.target = std::max(column.target, 34.0F);
     for (std::size_t section = 0; section <= classroom::chapters().size(); ++section) {
       const std::vector<CourseItem> items = counted_in(section);
-      const auto done = static_cast<std::size_t>(std::count_if(
-          items.begin(), items.end(), [&](const CourseItem& item) { return chrome.is_done(item.key()); }));
+      const auto done = static_cast<std::size_t>(
+          std::ranges::count_if(items, [&](const CourseItem& item) { return chrome.is_done(item.key()); }));
       const std::string_view title = chapter_of(section).title;
       const Pen pen = ui.semibold(type::kBody + 1, open == section ? theme.accent : theme.text);
       if (is_handbook(section) && !is_handbook(section - 1)) {

@@ -80,7 +80,7 @@ void draw_miniature(const Miniature& picture, Ui& ui, const Rect& area) {
     for (std::size_t to = 0; sender.runs && sender.role != raft::Role::Follower && to < count; ++to) {
       if (to == from || !picture.members[to].runs) continue;
       const std::pair<std::size_t, std::size_t> link{std::min(from, to), std::max(from, to)};
-      if (std::find(picture.open.begin(), picture.open.end(), link) != picture.open.end()) {
+      if (std::ranges::contains(picture.open, link)) {
         line(ui.list(), place(from), place(to), ink(term_color(ui.theme(), sender.term), 0.45F));
       } else {
         dashed(ui.list(), {place(from), (place(from) + place(to)) * 0.5F}, ink(ui.theme().bad), 1.2F, 3, 2);

@@ -25,9 +25,9 @@ void draw_practice_note(const Chrome& chrome, const TaskSet& set, Ui& ui, Rect r
 // Warns if students will have nothing to submit, says which exercises are practice, and offers
 // points for turns if a chosen chapter has any.
 void draw_points_row(const Chrome& chrome, TaskSet& set, Ui& ui, Rect row) {
-  const bool has_turns =
-      std::any_of(chrome.scenarios.begin(), chrome.scenarios.end(),
-                  [&](const ScenarioInfo& info) { return info.has_turns && set.place(info.name) > 0; });
+  const bool has_turns = std::ranges::any_of(chrome.scenarios, [&](const ScenarioInfo& info) {
+    return info.has_turns && set.place(info.name) > 0;
+  });
   set.counts_turns = set.counts_turns && has_turns;
   if (has_turns && ui.button(row.cut_right(ui.button_width("Turns are practice")),
                              {"set.turns", set.counts_turns ? "Turns earn points" : "Turns are practice",

@@ -19,10 +19,9 @@ constexpr float kSubmissionHead = 62;
 constexpr float kSubmissionGap = 14;  // px between two parts
 
 const ScenarioInfo* find_exercise(const Chrome& chrome, const std::string& name) {
-  const auto at =
-      std::find_if(chrome.scenarios.begin(), chrome.scenarios.end(), [&](const ScenarioInfo& info) {
-        return info.kind == ScenarioInfo::Kind::Exercise && info.name == name;
-      });
+  const auto at = std::ranges::find_if(chrome.scenarios, [&](const ScenarioInfo& info) {
+    return info.kind == ScenarioInfo::Kind::Exercise && info.name == name;
+  });
   return at == chrome.scenarios.end() ? nullptr : &*at;
 }
 

@@ -83,8 +83,7 @@ bool update_code(const DockRoom& room, std::size_t columns, CodeCache& cache) {
   if (!cache.page) return is_new;
   for (const lab::CodeBlock& block : cache.page->blocks) {
     const auto decides = [](const lab::CodeMark& mark) { return mark.decides; };
-    const bool leads_on =
-        !block.marks.empty() && std::none_of(block.marks.begin(), block.marks.end(), decides);
+    const bool leads_on = !block.marks.empty() && std::ranges::none_of(block.marks, decides);
     cache.rows.push_back(code_rows(block, columns, leads_on && cache.page->node != raft::kNone));
   }
   return is_new;
@@ -213,8 +212,7 @@ struct CodeColumn : CardColumn {
   // `callees`: those that the block has offered already. Only the first call of each is a Tab stop.
   void span(const CodeSpan& span, const Rect& area, const Words& id,
             Passing<const lab::Definition*>& callees) const {
-    const bool is_first =
-        span.callee != nullptr && std::count(callees.begin(), callees.end(), span.callee) == 0;
+    const bool is_first = span.callee != nullptr && !std::ranges::contains(callees, span.callee);
     if (is_first) callees.push_back(span.callee);
     if (!draws) return;
     const Pen pen{code.font, code.size, ink(token_color(theme, span.kind))};
@@ -376,7 +374,7 @@ void draw_code_links(std::initializer_list<std::string_view> topics, const char*
   sheet.heading("Source code");
   CodeLinks row{ui, true, sheet.area.x, sheet.area.w, sheet.y};
   for (const lab::MarkEntry& entry : lab::mark_entries()) {
-    if (std::count(topics.begin(), topics.end(), entry.name) > 0 &&
+    if (std::ranges::contains(topics, entry.name) &&
         row.link(ui.medium(type::kBody, ui.theme().accent), Words(prefix) + entry.name, entry.label))
       asked.commands.steer(cmd::ShowCode{std::string(entry.name)});
   }

@@ -13,7 +13,7 @@ using TokenKind = lab::SourceToken::Kind;
 
 std::size_t code_columns(std::string_view text) {
   const auto begins_character = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; };
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), begins_character));
+  return static_cast<std::size_t>(std::ranges::count_if(text, begins_character));
 }
 
 // Not an indented example or an item of a list, whose line breaks matter.
@@ -111,7 +111,7 @@ std::size_t foldable_lines(const lab::CodeBlock& block, std::size_t line) {
     return mark.line == end || (mark.line <= end + 1 && end <= mark.line + 1 && !is_aside(block, end));
   };
   while (end + 1 < block.source->lines.size() && end != block.source->head &&
-         std::none_of(block.marks.begin(), block.marks.end(), is_near))
+         std::ranges::none_of(block.marks, is_near))
     ++end;
   // Half a comment can say something else than the whole.
   const auto is_comment = [&](std::size_t at) {

@@ -145,7 +145,7 @@ struct RuleCard : CardColumn {
       steer(cmd::ShowCode{rule.name});
     if (ui.narrow()) change_link();
     const bool has_one = switches.size() == 1;
-    if (!std::all_of(switches.begin(), switches.end(), is_off) &&
+    if (!std::ranges::all_of(switches, is_off) &&
         link("rules.switch", has_one ? "Switch this rule off" : "Switch this rule off …",
              has_one ? switches.front().label : "There are several ways to break it.", Align::Right)) {
       view.choose(rule.rule);
@@ -169,7 +169,7 @@ const sim::WorldConfig& cluster_of_rules(const Frame& frame) {
 
 bool is_switched_off(const Frame& frame, raft::Rule rule) {
   const auto switches = lab::switches_of(rule);
-  return frame.editable && std::any_of(switches.begin(), switches.end(), [&](const lab::RuleSwitch& one) {
+  return frame.editable && std::ranges::any_of(switches, [&](const lab::RuleSwitch& one) {
            return frame.cluster->bugs.contains(one.bug);
          });
 }

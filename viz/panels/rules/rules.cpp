@@ -53,7 +53,7 @@ struct RulesPage {
 
   bool has_changed_rule(const lab::RuleSection& section) const {
     const auto all = lab::changeable_rules();
-    return room.frame.editable && std::any_of(all.begin(), all.end(), [&](const lab::ChangeableRule& rule) {
+    return room.frame.editable && std::ranges::any_of(all, [&](const lab::ChangeableRule& rule) {
              return &lab::section_of(rule.rule) == &section &&
                     lab::is_changed(rule, cluster_of_rules(room.frame));
            });

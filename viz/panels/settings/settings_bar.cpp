@@ -82,14 +82,14 @@ Chip chip_of(const lab::SettingInfo& info, std::string_view brief, const Chips& 
   if (info.name == "bugs") {  // their names are too long for the bar
     const auto count = [](const sim::WorldConfig& config) {
       const std::string names = lab::setting_value(config, "bugs");
-      return std::to_string(names.empty() ? 0 : 1 + std::count(names.begin(), names.end(), ','));
+      return std::to_string(names.empty() ? 0 : 1 + std::ranges::count(names, ','));
     };
     chip.text = chip.differs && chips.other ? "A " + count(*chips.other) + " · B " + count(cluster)
                                             : count(cluster) + " on";
   }
   if (info.name == lab::kSitesField && !chip.differs)
     chip.text = std::to_string(std::max<std::size_t>(1, lab::occupied_sites(cluster).size()));
-  if (const auto count = std::count(chips.varied.begin(), chips.varied.end(), info.name); count > 0) {
+  if (const auto count = std::ranges::count(chips.varied, info.name); count > 0) {
     chip.text =
         count > 1 && info.name == chips.varied.front() ? std::to_string(count) + " variants" : "varies";
     chip.differs = chip.is_varied = true;
@@ -126,8 +126,8 @@ const std::shared_ptr<const sim::WorldConfig>& shown_cluster(const SettingsRoom&
 bool is_rolled_out(const SettingsRoom& room, const lab::SettingInfo& info) {
   if (!info.per_server && info.group != "Network") return false;
   const auto changes = lab::setting_differences(*shown_cluster(room, room.frame), *room.frame.cluster);
-  return std::any_of(changes.begin(), changes.end(),
-                     [&](const lab::SettingDifference& one) { return one.setting == &info; });
+  return std::ranges::any_of(changes,
+                             [&](const lab::SettingDifference& one) { return one.setting == &info; });
 }
 
 const Chips& chips_of(const SettingsRoom& room) {
@@ -184,7 +184,7 @@ const Chips& chips_of(const SettingsRoom& room) {
       const bool is_luck = one.setting->name == "seed" && usual != other.get();
       if (lab::is_replaced(*one.setting, *chips.cluster, one.server)) continue;
       if (one.setting->kind == lab::SettingInfo::Kind::Rule) continue;
-      if (!is_luck && std::none_of(chips.all.begin(), chips.all.end(), is_it))
+      if (!is_luck && std::ranges::none_of(chips.all, is_it))
         chips.all.push_back(chip_of(*one.setting, one.setting->label, chips));
     }
   }

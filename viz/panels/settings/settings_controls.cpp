@@ -54,8 +54,7 @@ std::string change_to_stop(const lab::SettingInfo& info, std::int64_t stop) {
 void draw_setting_slider(const SettingsRoom& room, const lab::SettingInfo& info, const Rect& area) {
   const std::span<const std::int64_t> stops = stops_of(info);
   const std::int64_t value = slid_value_of(info, *room.frame.cluster);
-  const auto below =
-      static_cast<std::size_t>(std::lower_bound(stops.begin(), stops.end(), value) - stops.begin());
+  const auto below = static_cast<std::size_t>(std::ranges::lower_bound(stops, value) - stops.begin());
   const std::size_t above = below < stops.size() && stops[below] == value ? below + 1 : below;
   const Slid slid = step_slider(room.ui, "setting", area, {below, above, stops.size()});
   if (slid.to) submit_settings(room, info.name, change_to_stop(info, stops[*slid.to]));
@@ -173,8 +172,7 @@ void draw_setting_control(const SettingsRoom& room, const lab::SettingInfo& info
     if (switch_item(room.ui, area, name, info.label, on))
       submit_settings(room, info.name, change + (on ? "false" : "true"));
   } else if (info.kind == lab::SettingInfo::Kind::Word) {
-    const auto at = static_cast<std::size_t>(std::find(info.choices.begin(), info.choices.end(), value) -
-                                             info.choices.begin());
+    const auto at = static_cast<std::size_t>(std::ranges::find(info.choices, value) - info.choices.begin());
     const std::string& next = info.choices[(at + 1) % info.choices.size()];
     if (room.ui.button(area, {name, value, Words("Change to ") + next, ""}))
       submit_settings(room, info.name, change + next);

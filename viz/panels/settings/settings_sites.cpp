@@ -85,7 +85,7 @@ float draw_region_choices(const SettingsRoom& room, const Rect& first_row) {
     const std::size_t row = i / across;
     const Rect at{first_row.x + step.x * static_cast<float>(i % across),
                   first_row.y + step.y * static_cast<float>(row), step.x - kSitesGap, first_row.h};
-    const bool on = std::find(chosen.begin(), chosen.end(), region.name) != chosen.end();
+    const bool on = std::ranges::contains(chosen, region.name);
     const bool pressed =
         room.ui.button(at, {Words("sites.") + region.name, region.label, "", "", Icon::None,
                             on ? Button::Style::Primary : Button::Style::Plain});

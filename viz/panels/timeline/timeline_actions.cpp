@@ -126,8 +126,8 @@ struct PlacedTicks {
                                                 : kept(server_name(frame, mark.node) + " stops");
       if (mark.kind == Kind::Violation) tick.tone = TickTone::Violation;
     }
-    const auto after = std::partition_point(
-        all.begin(), all.end(), [&](const TimeTick& other) { return other.time_us <= tick.time_us; });
+    const auto after = std::ranges::partition_point(
+        all, [&](const TimeTick& other) { return other.time_us <= tick.time_us; });
     const float x = source.scale.x(tick.time_us);
     for (auto other = after; other != all.begin() && x - source.scale.x((--other)->time_us) < 1;) {
       const bool is_its_action =
@@ -175,8 +175,7 @@ struct PlacedTicks {
     summarise(pen, std::min(kWidestLabel, band.w / 2));
     Passing<std::pair<float, float>> taken;
     const auto is_free = [&](float from, float to) {
-      return from >= band.x && to <= band.right() &&
-             std::none_of(taken.begin(), taken.end(), [&](const auto& other) {
+      return from >= band.x && to <= band.right() && std::ranges::none_of(taken, [&](const auto& other) {
                return from < other.second + kLabelGap && other.first < to + kLabelGap;
              });
     };

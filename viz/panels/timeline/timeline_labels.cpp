@@ -59,7 +59,7 @@ bool is_fault(const sim::Command& command) {
                                       Does::Partition, Does::Nemesis, Does::Drop,    Does::Delay,
                                       Does::Duplicate, Does::Jump,    Does::Wipe,    Does::FailDisk,
                                       Does::Damage,    Does::DropAll};
-  return std::find(kFaults.begin(), kFaults.end(), command.kind) != kFaults.end() ||
+  return std::ranges::contains(kFaults, command.kind) ||
          (command.kind == Does::Drift && command.drift_ppm != 0) || command.judged == sim::Judged::Wrong;
 }
 

@@ -36,15 +36,15 @@ class LaneScale {
       if (leader.until_event != 0 && leader.until_event <= horizon.event)
         edges_.emplace_back(leader.until_us, leader.until_event);
     }
-    std::sort(edges_.begin(), edges_.end());
+    std::ranges::sort(edges_);
   }
 
   float x(Edge edge) const {
     constexpr float kMaxWidth = 104;  // px, for "S1 leads term 10"
     constexpr float kShare = 0.7F;    // of the way back to the change before
     const float instant = scale_.x(edge.first);
-    if (!std::binary_search(instants_.begin(), instants_.end(), edge.first)) return instant;
-    const auto at = [&](Edge wanted) { return std::lower_bound(edges_.begin(), edges_.end(), wanted); };
+    if (!std::ranges::binary_search(instants_, edge.first)) return instant;
+    const auto at = [&](Edge wanted) { return std::ranges::lower_bound(edges_, wanted); };
     const auto first = at({edge.first, 0});
     const auto last = at({edge.first + 1, 0});
     if (first == last) return instant;
@@ -128,7 +128,7 @@ TimeHorizon horizon_of(const Frame& frame, bool hides_future) {
 
 bool leaders_overlap(const Frame& frame, const TimeHorizon& horizon) {
   const Passing<LaneSpan> spans = lane_spans(frame, horizon);
-  return std::any_of(spans.begin(), spans.end(), [](const LaneSpan& span) { return span.is_second; });
+  return std::ranges::any_of(spans, &LaneSpan::is_second);
 }
 
 DrawnLanes draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui,

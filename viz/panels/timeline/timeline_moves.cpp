@@ -31,8 +31,9 @@ void draw_move_strip(const Frame& frame, const MoveStrip& strip, const Item& gri
   const std::size_t count = strip.moves.size();
   if (count == 0) return;
   const Theme& theme = ui.theme();
-  const auto made = static_cast<std::size_t>(std::count_if(
-      strip.moves.begin(), strip.moves.end(),
+  const auto made = static_cast<std::size_t>(std::ranges::count_if(
+
+      strip.moves,
       [&](const lab::ActionMark* mark) { return mark->event != 0 && mark->event <= frame.event; }));
   Rect rest = strip.box;
   fill(ui.list(), rest, ink(theme.raised), kCorner);

@@ -47,7 +47,7 @@ std::vector<std::string> imports_of(std::string_view source) {
   };
   const auto begins = [&](std::string_view declaration) { return source.starts_with(declaration); };
   std::vector<std::string> imports;
-  while (!source.empty() && std::none_of(std::begin(kDeclarations), std::end(kDeclarations), begins)) {
+  while (!source.empty() && std::ranges::none_of(kDeclarations, begins)) {
     if (source.starts_with("//")) {
       take_until(2, "\n");
     } else if (source.starts_with("/*")) {

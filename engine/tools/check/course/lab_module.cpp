@@ -34,7 +34,7 @@ std::vector<std::filesystem::path> entries_of(const std::filesystem::path& folde
     if (!at->path().filename().string().starts_with('.') && !at->is_symlink(error))
       entries.push_back(at->path());
   }
-  std::sort(entries.begin(), entries.end());
+  std::ranges::sort(entries);
   return entries;
 }
 
@@ -46,8 +46,8 @@ SourceFiles sources_of_package(const std::filesystem::path& folder) {
     std::string text = read_source(file);
     const std::vector<std::string> imports = imports_of(text);
     const auto is_marked = [&](std::string_view mark) { return text.contains(mark); };
-    const bool is_of_lab = std::count(imports.begin(), imports.end(), "testing") > 0 ||
-                           std::any_of(std::begin(kMarksOfTheLab), std::end(kMarksOfTheLab), is_marked);
+    const bool is_of_lab =
+        std::ranges::contains(imports, "testing") || std::ranges::any_of(kMarksOfTheLab, is_marked);
     if (!text.empty() && (!is_of_lab || is_marked("\nfunc Make(")))
       files[file.filename().string()] = std::move(text);
   }

@@ -69,8 +69,7 @@ std::vector<std::string> edited_persister_methods(std::string_view source) {
     take_until("{");
     const std::string effect = effect_of(take_until("}"));
     const std::pair<std::string_view, std::string_view> method(name, effect);
-    if (std::count(std::begin(kPersisterEffects), std::end(kPersisterEffects), method) == 0)
-      edited.emplace_back(name);
+    if (!std::ranges::contains(kPersisterEffects, method)) edited.emplace_back(name);
   }
   return edited;
 }

@@ -47,7 +47,7 @@ std::string obstacle_to_virtual_time(const Setup& setup, const GoToolchain& go, 
   const Recording& recording = first.recording;
   if (recording.finding && recording.finding->rule == Rule::Silence)
     return "a goroutine of the solution loops without sleeping or blocking, so virtual time cannot advance";
-  if (std::any_of(recording.lines.begin(), recording.lines.end(), has_left_the_bubble))
+  if (std::ranges::any_of(recording.lines, has_left_the_bubble))
     return "the solution uses a channel, timer or goroutine that was created before Make was called";
   // A runtime that our edits have broken may crash in the same way every time, which is not the student's fault.
   for (const Line& line : recording.lines) {

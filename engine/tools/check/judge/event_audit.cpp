@@ -17,8 +17,8 @@ void EventAudit::take(std::size_t line, NodeId node, const ReportedEvent& report
   if (reported.event == "leader") has_leader_ = true;
   if (reported.event == "committed") highest_commit_ = std::max(highest_commit_, reported.index);
   const auto has_text = [](const ReportedEntry& entry) { return !entry.text.empty(); };
-  has_entry_text_ = has_entry_text_ || has_text(reported.entry) ||
-                    std::any_of(reported.entries.begin(), reported.entries.end(), has_text);
+  has_entry_text_ =
+      has_entry_text_ || has_text(reported.entry) || std::ranges::any_of(reported.entries, has_text);
 }
 
 std::string EventAudit::gap_of(NodeId node, const ReportedEvent& reported,

@@ -42,9 +42,7 @@ void EventJudge::take(std::size_t line, NodeId node, const ReportedEvent& report
   Saying saying{line,          node,           reported.event,     reported.term,
                 reported.peer, reported.index, reported.entry.term};
   if (reported.event == "committed") return take_commit(std::move(saying), reported, before);
-  if (std::find(std::begin(kJudgedEvents), std::end(kJudgedEvents), reported.event) ==
-      std::end(kJudgedEvents))
-    return;
+  if (!std::ranges::contains(kJudgedEvents, reported.event)) return;
   if (reported.event == "leader" && reported.entry.term == 0 && !before.log.empty()) {
     saying.index = before.log.rbegin()->first;
     saying.log_term = before.log.rbegin()->second.term;

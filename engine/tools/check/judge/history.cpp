@@ -122,8 +122,7 @@ Finding History::finding_of(const sim::LinearizabilityVerdict& verdict) const {
   Finding finding{Rule::Linearizability, verdict.why};
   const Call* last = nullptr;
   for (const Call& call : calls_) {
-    const bool is_named =
-        std::count(verdict.numbers.begin(), verdict.numbers.end(), call.operation.number) > 0;
+    const bool is_named = std::ranges::contains(verdict.numbers, call.operation.number);
     if (!is_named || call.outcome == Outcome::Refused) continue;
     const bool is_done = call.outcome == Outcome::Done;
     finding.facts.push_back(is_done ? call.answer_line : static_cast<std::size_t>(call.operation.called));
@@ -133,8 +132,8 @@ Finding History::finding_of(const sim::LinearizabilityVerdict& verdict) const {
   }
   for (const Call& call : calls_) {
     const Operation& read = call.operation;
-    const bool is_named = call.outcome == Outcome::Done &&
-                          std::count(verdict.numbers.begin(), verdict.numbers.end(), read.number) > 0;
+    const bool is_named =
+        call.outcome == Outcome::Done && std::ranges::contains(verdict.numbers, read.number);
     const Call* const source = is_named ? refused_source_of(read) : nullptr;
     if (source == nullptr) continue;
     return {Rule::Linearizability,

@@ -299,7 +299,7 @@ class ClueFinder {
     const auto reaches = [&](std::size_t reply) {
       const auto fields = json::view_of(steps_.message_at(reply)->text).fields();
       return steps_.input_of(at_) == reply ||
-             std::any_of(fields.begin(), fields.end(), [&](const json::JsonView::Field& field) {
+             std::ranges::any_of(fields, [&](const json::JsonView::Field& field) {
                return field.name.contains("ndex") && field.value.count() >= index;
              });
     };

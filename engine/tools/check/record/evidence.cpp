@@ -20,7 +20,7 @@ constexpr std::size_t kMaxPeers = 5;    // whose replies or roles are shown
 constexpr std::size_t kMaxFacts = 20;   // that are followed back; a file may name any number
 
 bool is_one_of(const Change& change, std::initializer_list<std::string_view> events) {
-  return std::find(events.begin(), events.end(), change.event) != events.end();
+  return std::ranges::contains(events, change.event);
 }
 
 // The last items before line `before` that are wanted, the latest first.
@@ -44,7 +44,7 @@ class EvidenceGatherer {
 
   Evidence gather() {
     const RuleRow::Kind kind = row_of(finding_.rule).kind;
-    chosen_.insert(finding_.facts.begin(), finding_.facts.end());
+    chosen_.insert_range(finding_.facts);
     if (kind == RuleRow::Kind::Reported || kind == RuleRow::Kind::Clients) {
       for (std::size_t i = 0; i < std::min(finding_.facts.size(), kMaxFacts); ++i)
         explain(finding_.facts[i]);
@@ -76,8 +76,8 @@ class EvidenceGatherer {
   }
 
   const Change* change_at(std::size_t line) const {
-    const auto found = std::partition_point(clues_.changes.begin(), clues_.changes.end(),
-                                            [&](const Change& one) { return one.line < line; });
+    const auto found =
+        std::ranges::partition_point(clues_.changes, [&](const Change& one) { return one.line < line; });
     return found != clues_.changes.end() && found->line == line ? &*found : nullptr;
   }
 
@@ -297,8 +297,8 @@ class EvidenceGatherer {
 
   // The chosen line that shows this one. A message is shown by either of its ends.
   std::optional<std::size_t> shown_as(std::size_t line) const {
-    const auto found = std::find_if(chosen_.begin(), chosen_.end(),
-                                    [&](std::size_t at) { return at == line || origin_of(at) == line; });
+    const auto found =
+        std::ranges::find_if(chosen_, [&](std::size_t at) { return at == line || origin_of(at) == line; });
     return found == chosen_.end() ? std::nullopt : std::optional(*found);
   }
   std::size_t origin_of(std::size_t at) const {
@@ -342,7 +342,7 @@ class EvidenceGatherer {
     if (clue == clues_.by_line.end()) return;
     if (note.empty()) note = clue->second.note;
     const char* const mistake = clue->second.cause;
-    if (mistake != nullptr && std::count(evidence.causes.begin(), evidence.causes.end(), mistake) == 0)
+    if (mistake != nullptr && !std::ranges::contains(evidence.causes, mistake))
       evidence.causes.emplace_back(mistake);
   }
 

@@ -25,8 +25,8 @@ std::optional<bool> effect_on(const sim::Command& command, Outage outage, NodeId
   };
   const auto names = [](NodeId given, NodeId node) { return given == raft::kNone || given == node; };
   const auto group_of = [&](NodeId node) {
-    return std::find_if(command.groups.begin(), command.groups.end(),
-                        [&](const std::vector<NodeId>& group) { return contains(group, node); });
+    return std::ranges::find_if(command.groups,
+                                [&](const std::vector<NodeId>& group) { return contains(group, node); });
   };
   const bool is_this_link = names(command.node, from) && names(command.peer, to);
   switch (command.kind) {

@@ -123,7 +123,7 @@ class LogInferrer {
     if (command.kind != sim::Command::Kind::Crash) return;
     if (self.held.is_own) self.held = {};  // a leader may send entries before it has persisted them
     const EntryPosition end = self.held.end;
-    const auto first = std::find_if(self.offers.begin(), self.offers.end(), [&](const Offer& offer) {
+    const auto first = std::ranges::find_if(self.offers, [&](const Offer& offer) {
       const CarriedEntry* const entry = offer.entry_at(end.second);
       return entry != nullptr && entry->position == end;
     });
@@ -158,8 +158,8 @@ class LogInferrer {
   }
 
   void take_acknowledgement(Inferred& self, std::size_t request, bool refuses) const {
-    const auto offer = std::partition_point(self.offers.begin(), self.offers.end(),
-                                            [&](const Offer& one) { return one.line < request; });
+    const auto offer =
+        std::ranges::partition_point(self.offers, [&](const Offer& one) { return one.line < request; });
     if (offer == self.offers.end() || offer->line != request) return;
     if (refuses) {
       self.offers.erase(offer);
@@ -249,7 +249,7 @@ class LogInferrer {
     // Unless the leader has committed the other entry, its own log may be the wrong one.
     if (!leaders_[self.term].contains(first.server)) return;
     const Offer* const newest = last_offer([&](const Offer& one) { return one.term == self.term; });
-    const auto reaching = std::find_if(self.offers.begin(), self.offers.end(), [&](const Offer& one) {
+    const auto reaching = std::ranges::find_if(self.offers, [&](const Offer& one) {
       return one.line > since && one.term == self.term && one.end().second >= index;
     });
     if (reaching != self.offers.end() && reaching->previous.second >= index) {

@@ -31,8 +31,8 @@ constexpr std::string_view kFailureMarks[] = {"Traceback (most recent call last)
                                               "ERROR: AddressSanitizer"};
 
 bool begins_failure(const Line& said) {
-  return std::any_of(std::begin(kFailureMarks), std::end(kFailureMarks),
-                     [&](std::string_view mark) { return said.text.contains(mark); });
+  return std::ranges::any_of(kFailureMarks,
+                             [&](std::string_view mark) { return said.text.contains(mark); });
 }
 
 struct Deafness {
@@ -108,8 +108,7 @@ bool add_last_words(const Recording& recording, const Steps& steps, NodeId serve
   if (!has_failed && (!deaf || !trace.empty())) return !trace.empty();
   // Other threads may go on printing, so the words of a main loop are those around the request that has ended it.
   const auto before = static_cast<std::size_t>(
-      std::lower_bound(said.begin(), said.end(), has_failed ? recording.lines.size() : deaf->since) -
-      said.begin());
+      std::ranges::lower_bound(said, has_failed ? recording.lines.size() : deaf->since) - said.begin());
   const std::size_t most_before = has_failed && trace.empty() ? kFirstWords + kFinalWords : kFinalWords;
   for (std::size_t i = before - std::min(before, most_before);
        i < std::min(before + kFirstWords, said.size()); ++i)

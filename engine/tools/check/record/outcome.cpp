@@ -29,7 +29,7 @@ base::Result<Outcome> outcome_of(std::string_view asked, const json::JsonView& a
   if (!code) return base::Error{"an error; expected a number in its field \"code\""};
   if ((*code == kNoSuchKey && asked != "write") || (*code == kPreconditionFailed && asked == "cas"))
     return Outcome::Done;
-  const bool is_definite = std::count(std::begin(kDefiniteCodes), std::end(kDefiniteCodes), *code) > 0;
+  const bool is_definite = std::ranges::contains(kDefiniteCodes, *code);
   return is_definite ? Outcome::Refused : Outcome::Open;
 }
 

@@ -93,10 +93,10 @@ base::Status read_head(const json::JsonView& head, Recording& recording) {
 bool names_only_servers(const sim::Command& command, std::size_t servers) {
   const auto is_server = [&](NodeId node) { return node.value() <= servers; };
   const auto are_servers = [&](const std::vector<NodeId>& group) {
-    return std::all_of(group.begin(), group.end(), is_server);
+    return std::ranges::all_of(group, is_server);
   };
   return is_server(command.node) && is_server(command.peer) &&
-         std::all_of(command.groups.begin(), command.groups.end(), are_servers);
+         std::ranges::all_of(command.groups, are_servers);
 }
 
 // Returns what was expected instead, or null.
@@ -133,7 +133,7 @@ const char* mistake_in(const Line& line, const Recording& recording) {
 }
 
 base::Status read_line(const json::JsonView& json, Recording& recording) {
-  const auto kind = std::find(kLineKinds.begin(), kLineKinds.end(), json["is"].text());
+  const auto kind = std::ranges::find(kLineKinds, json["is"].text());
   if (kind == kLineKinds.end()) return base::Error{"expected a known kind of line in \"is\""};
   Line line{static_cast<Line::Kind>(kind - kLineKinds.begin()), json["time_us"].number().value_or(-1),
             json["number"].count(), json["from"].text(), json["to"].text()};

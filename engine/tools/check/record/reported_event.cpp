@@ -53,8 +53,7 @@ ReportedEvent read_reported_event(const Line& line, std::size_t servers) {
     if (name == "log_term") reported.entry.term = value.count();
     if (name == "state") reported.state = value.text();
     if (name == "entry") reported.entry.text = value.text();
-    if (std::find(std::begin(kPeerFields), std::end(kPeerFields), name) != std::end(kPeerFields))
-      reported.peer = server_named(value.text(), servers);
+    if (std::ranges::contains(kPeerFields, name)) reported.peer = server_named(value.text(), servers);
     if (name != "entries") continue;
     for (const json::JsonView::Field& item : value.fields())
       reported.entries.push_back({item.value["term"].count(), item.value["entry"].text()});

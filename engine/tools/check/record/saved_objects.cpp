@@ -12,7 +12,7 @@ std::optional<std::string_view> SavedObjects::next() {
   begin_ = at_;
   at_ = text_[at_] == '{' ? end_of_object() : end_of_line();
   const std::string_view object = text_.substr(begin_, at_ - begin_);
-  if (object.find('\n') == object.npos) return object;
+  if (!object.contains('\n')) return object;
   // JSON has no line breaks inside strings, so each of these and the indentation after it is only layout.
   joined_.clear();
   bool is_indentation = false;

@@ -38,7 +38,7 @@ std::string verdict_of(const Recording& recording) {
   const Evidence evidence = gather_evidence(recording);
   for (const auto& [at, note] : evidence.lines) {
     std::string words = timed_words(recording, recording.lines[at]);
-    if (std::find(finding.facts.begin(), finding.facts.end(), at) != finding.facts.end()) words[0] = '>';
+    if (std::ranges::contains(finding.facts, at)) words[0] = '>';
     out << words << (note.empty() ? "" : "  <- ") << base::printable(note) << '\n';
   }
   if (!evidence.lines.empty()) out << '\n';

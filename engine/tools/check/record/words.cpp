@@ -46,8 +46,7 @@ constexpr EventSentence kEventSentences[] = {{"started", "starts in term T"},
                                              {"snapshot_restored", "restores a snapshot up to entry I"}};
 
 bool has_any(const std::string& text, std::initializer_list<std::string_view> words) {
-  return std::any_of(words.begin(), words.end(),
-                     [&](std::string_view word) { return text.contains(word); });
+  return std::ranges::any_of(words, [&](std::string_view word) { return text.contains(word); });
 }
 
 std::string cut_to(std::string_view text, std::size_t most) {
@@ -56,9 +55,7 @@ std::string cut_to(std::string_view text, std::size_t most) {
 
 std::string reported_in_words(const Line& line, std::size_t servers) {
   const ReportedEvent reported = read_reported_event(line, servers);
-  const auto* const known =
-      std::find_if(std::begin(kEventSentences), std::end(kEventSentences),
-                   [&](const EventSentence& row) { return row.event == reported.event; });
+  const auto* const known = std::ranges::find(kEventSentences, reported.event, &EventSentence::event);
   const auto lacks = [&](char letter, bool is_reported) {
     return !is_reported && known->says.contains(letter);
   };

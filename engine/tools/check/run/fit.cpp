@@ -95,7 +95,7 @@ bool moves_clocks(const Command& command) {
     return fault == sim::NemesisFault::Drift || fault == sim::NemesisFault::Jump;
   };
   return is_any<Command::Kind::Timeout, Command::Kind::Drift, Command::Kind::Jump>(command) ||
-         std::any_of(command.nemesis.faults.begin(), command.nemesis.faults.end(), moves);
+         std::ranges::any_of(command.nemesis.faults, moves);
 }
 
 constexpr CommandMisfit kCommandMisfits[] = {
@@ -133,7 +133,7 @@ bool can_be_seen(lab::Trigger::Kind kind) {
                             Kind::SnapshotSent,     Kind::SnapshotRestored, Kind::MessageSent,
                             Kind::MessageDelivered, Kind::MessageLost,      Kind::RequestDone,
                             Kind::Crashed,          Kind::Restarted};
-  return std::find(std::begin(kSeen), std::end(kSeen), kind) != std::end(kSeen);
+  return std::ranges::contains(kSeen, kind);
 }
 
 }  // namespace

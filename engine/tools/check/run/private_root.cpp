@@ -45,8 +45,7 @@ void make_parents(std::string& path) {
 
 bool FileAccess::covers(const std::string& path) const {
   const auto has_it = [&](const std::string& folder) { return is_inside(path, folder); };
-  return std::any_of(kSystemFolders.begin(), kSystemFolders.end(), has_it) ||
-         std::any_of(readable.begin(), readable.end(), has_it);
+  return std::ranges::any_of(kSystemFolders, has_it) || std::ranges::any_of(readable, has_it);
 }
 
 PrivateRoot::PrivateRoot(const FileAccess& access) {
@@ -74,8 +73,7 @@ PrivateRoot::PrivateRoot(const FileAccess& access) {
     if (access.covers(fs::path(folder).parent_path().string())) mounts_.push_back({folder, Kind::Empty});
   }
   for (const std::string& folder : access.writable) mounts_.push_back({folder, Kind::Writable});
-  std::stable_sort(mounts_.begin(), mounts_.end(),
-                   [](const Mount& a, const Mount& b) { return a.path < b.path; });
+  std::ranges::stable_sort(mounts_, {}, &Mount::path);
 }
 
 bool PrivateRoot::enter() {
@@ -98,7 +96,7 @@ bool PrivateRoot::enter() {
       ::chdir("/") != 0)
     return false;
   ::umask(022);  // the program may run as another user, who has to enter the folders made here
-  return std::all_of(mounts_.begin(), mounts_.end(), attach);
+  return std::ranges::all_of(mounts_, attach);
 }
 
 bool PrivateRoot::attach(Mount& mount) {

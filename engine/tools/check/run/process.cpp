@@ -96,8 +96,7 @@ std::vector<std::string> environment_of(const Program& program, const std::strin
 std::optional<FileAccess> files_of(const Program& program, const std::string& own_folder) {
   std::optional<FileAccess> files = program.files;
   const std::string scratch = std::filesystem::path(own_folder).parent_path().string();
-  if (files && std::count(files->writable.begin(), files->writable.end(), scratch) == 0)
-    files->writable.push_back(scratch);
+  if (files && !std::ranges::contains(files->writable, scratch)) files->writable.push_back(scratch);
   return files;
 }
 
@@ -193,7 +192,7 @@ base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
   Pipe errors;
   Pipe report;
   const std::array fds{input.ends[0], printed.ends[1], errors.ends[1], report.ends[1]};
-  if (*std::min_element(fds.begin(), fds.end()) < 0) return refuse(errno);
+  if (*std::ranges::min_element(fds) < 0) return refuse(errno);
   std::unique_ptr<Process> process;
   {
     const output::CriticalSection critical;

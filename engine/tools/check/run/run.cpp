@@ -97,7 +97,7 @@ std::size_t Run::add(Line line) {
 // Remarks are no lines of the recording, because some depend on the standard error.
 void Run::remark(const std::string& text) {
   std::vector<std::string>& all = played_.remarks;
-  if (all.size() < kMaxRemarks && std::find(all.begin(), all.end(), text) == all.end()) all.push_back(text);
+  if (all.size() < kMaxRemarks && !std::ranges::contains(all, text)) all.push_back(text);
 }
 
 void Run::fail(Rule rule, std::string why, std::vector<std::size_t> facts) {

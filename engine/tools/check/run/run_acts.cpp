@@ -42,7 +42,7 @@ const Needs kNeeds[] = {
 
 base::Result<sim::Command> Run::resolve(sim::Command command) {
   const auto first = [&](auto suits) {
-    const auto found = std::find_if(servers_.begin(), servers_.end(), suits);
+    const auto found = std::ranges::find_if(servers_, suits);
     return found == servers_.end() ? raft::kNone : found->id;
   };
   const NodeId the_leader = leader();
@@ -76,8 +76,8 @@ base::Result<sim::Command> Run::resolve(sim::Command command) {
     command.groups = sim::draw_partition(others, std::exchange(command.size, 0), dice);
   }
   for (auto& group : command.groups) {
-    if (std::erase(group, sim::kTheOthers) > 0) group.insert(group.end(), others.begin(), others.end());
-    std::sort(group.begin(), group.end());
+    if (std::erase(group, sim::kTheOthers) > 0) group.append_range(others);
+    std::ranges::sort(group);
   }
   std::erase(command.groups, std::vector<NodeId>());
   return command;
@@ -92,19 +92,17 @@ base::Status Run::check(const sim::Command& command) const {
   if (recording_.scenario.actions.size() >= kMaxActsOfARun && !recording_.ending_us)
     return refuse(base::text("a run has at most ", kMaxActsOfARun, " actions"));
   std::vector<NodeId> named;
-  for (const auto& group : command.groups) named.insert(named.end(), group.begin(), group.end());
+  for (const auto& group : command.groups) named.append_range(group);
   for (const NodeId node : {command.node, command.peer}) {
     if (node != raft::kNone) named.push_back(node);
   }
   for (const NodeId node : named) {
     if (node.value() > servers_.size()) return refuse("there is no server " + sim::name(node));
-    if (std::count(named.begin(), named.end(), node) > 1)
-      return refuse("it names " + server_name(node) + " twice");
+    if (std::ranges::count(named, node) > 1) return refuse("it names " + server_name(node) + " twice");
   }
   if (command.size > 0) return refuse("expected a size below the number of servers");
   for (const Needs& needs : kNeeds) {
-    if (needs.kind == command.kind &&
-        std::count(needs.states.begin(), needs.states.end(), server(command.node).state) == 0)
+    if (needs.kind == command.kind && !std::ranges::contains(needs.states, server(command.node).state))
       return refuse(server_name(command.node) + " " + needs.otherwise);
   }
   if (command.kind < Act::Drop || command.kind > Act::Deliver) return {};
@@ -271,8 +269,8 @@ void Run::strike(std::size_t number) {
   }
   for (const auto& [id, packet] : network_.packets()) view.messages.push_back(id);
   if (!cluster().has("one_network")) {  // it could pick these too, to no effect
-    view.messages.insert(view.messages.end(), local_messages_.begin(), local_messages_.end());
-    std::sort(view.messages.begin(), view.messages.end());
+    view.messages.append_range(local_messages_);
+    std::ranges::sort(view.messages);
   }
   const sim::Strike strike =
       nemeses_.strike(number, view, [&](sim::Stream& stream) { return randomness_.of_faults(stream); });

@@ -78,10 +78,8 @@ void Run::begin_load(const sim::Command& command) {
   // The streams do not depend on loads with other keys, so removing one of those changes nothing here.
   base::Hasher identity;
   identity.add(command.key);
-  identity.add(
-      static_cast<std::uint64_t>(std::count_if(loads_.begin(), loads_.end(), [&](const Loading& other) {
-        return other.command.key == command.key;
-      })));
+  identity.add(static_cast<std::uint64_t>(std::ranges::count_if(
+      loads_, [&](const Loading& other) { return other.command.key == command.key; })));
   loads_.push_back({command});
   for (std::uint32_t client = 0; client < (command.load.open ? 1 : command.load.clients); ++client) {
     loads_.back().streams.emplace_back(sim::StreamKind::Client, identity.digest(), client);

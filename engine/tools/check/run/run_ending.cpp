@@ -95,10 +95,9 @@ std::vector<NodeId> Run::sound_majority() const {
       return drift_ppm >= kMaxSlowPpm && drift_ppm <= kMaxFastPpm &&
              is_sound(server(node).disk, timeout_us()) &&
              !is_held_by_disk(server(node), now_us_ + patience_us() / 2, cluster()) &&
-             std::all_of(servers_.begin(), servers_.end(), suits);
+             std::ranges::all_of(servers_, suits);
     };
-    if (2 * group.size() > servers_.size() && std::all_of(group.begin(), group.end(), is_well))
-      return group;
+    if (2 * group.size() > servers_.size() && std::ranges::all_of(group, is_well)) return group;
   }
   return {};
 }
@@ -154,8 +153,8 @@ void Run::demand_leader(const std::vector<NodeId>& group) {
     std::uint64_t highest = 0;
     for (const NodeId node : group) highest = std::max(highest, server(node).observed.term);
     const auto leads = [&](NodeId node) { return server(node).observed.leads(); };
-    const auto one = std::find_if(group.begin(), group.end(), leads);
-    const bool is_alone = std::count_if(group.begin(), group.end(), leads) == 1;
+    const auto one = std::ranges::find_if(group, leads);
+    const bool is_alone = std::ranges::count_if(group, leads) == 1;
     return is_alone && server(*one).observed.term == highest ? highest : 0;
   };
   bool was_led = false;
@@ -207,8 +206,8 @@ void Run::demand_catching_up() {
   const auto by_commit = [](const Server& a, const Server& b) {
     return a.observed.commit < b.observed.commit;
   };
-  const auto slowest = [&] { return std::min_element(servers_.begin(), servers_.end(), by_commit); };
-  const std::uint64_t goal = std::max_element(servers_.begin(), servers_.end(), by_commit)->observed.commit;
+  const auto slowest = [&] { return std::ranges::min_element(servers_, by_commit); };
+  const std::uint64_t goal = std::ranges::max_element(servers_, by_commit)->observed.commit;
   if (wait_for(now_us_ + patience_us(), [&] { return slowest()->observed.commit >= goal; })) return;
   if (!followers_tell_commits_ && slowest()->observed.commit == 0)
     return fail(Rule::Reports, slowest()->name + " never reports committed; followers must report it too");
@@ -229,7 +228,7 @@ void Run::demand_compaction() {
     const auto every = static_cast<std::uint64_t>(cluster().of(one.id).snapshot_entries);
     return every > 0 && one.observed.commit > one.observed.snapshot + 2 * every;
   };
-  const auto laggard = [&] { return std::find_if(servers_.begin(), servers_.end(), lags); };
+  const auto laggard = [&] { return std::ranges::find_if(servers_, lags); };
   const TimeUs until_us = now_us_ + std::min(kSteadyTimeouts * timeout_us(), kMaxPatienceUs);
   if (wait_for(until_us, [&] { return laggard() == servers_.end(); }) || is_over()) return;
   const Server& one = *laggard();

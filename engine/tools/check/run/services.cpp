@@ -59,9 +59,7 @@ std::string service_error(int code) { return base::text(R"("type":"error","code"
 
 }  // namespace
 
-bool Services::has(std::string_view name) {
-  return std::find(std::begin(kServiceNames), std::end(kServiceNames), name) != std::end(kServiceNames);
-}
+bool Services::has(std::string_view name) { return std::ranges::contains(kServiceNames, name); }
 
 std::string Services::serve(const std::string& service, const json::JsonView& request) {
   const std::string type = request["type"].text();

@@ -103,8 +103,7 @@ Searched search(std::uint64_t count, std::size_t jobs, base::FunctionRef<Played(
       Played& played = one.mapped();
       for (const std::string& remark : played.remarks) {
         std::vector<std::string>& all = searched.remarks;
-        if (all.size() < kMaxRemarksOfAll && std::count(all.begin(), all.end(), remark) == 0)
-          all.push_back(remark);
+        if (all.size() < kMaxRemarksOfAll && !std::ranges::contains(all, remark)) all.push_back(remark);
       }
       searched.has_failed = has_failed(played);
       if (!searched.has_failed) add_up(played, searched);

@@ -188,7 +188,7 @@ Prose::Is Prose::classify(std::string_view& line) {
   if (record != kNone && is_among(before, "- * + \xe2\x80\xa2")) line = text.substr(record);  // a bullet
   const bool quotes = record != kNone && record > 1 && text[record - 1] == '`';
   // Single backticks may enclose several lines.
-  if (std::count(text.begin(), text.end(), '`') == 1 && (text.front() == '`' || text.back() == '`'))
+  if (std::ranges::count(text, '`') == 1 && (text.front() == '`' || text.back() == '`'))
     line = text.substr(text.front() == '`' ? 1 : 0, text.size() - 1);
   if (quotes || (!is_fenced_ && is_sentence(before))) return quoted_in(line);
   const bool may_quote =

@@ -43,7 +43,7 @@ class Table : public LineSink {
   void line(std::string_view text, std::uint64_t number) override {
     if (waiting_.empty()) number_ = number;
     waiting_.append(waiting_.empty() ? "" : "\n").append(text);
-    const bool open = std::count(waiting_.begin(), waiting_.end(), '"') % 2 != 0;
+    const bool open = std::ranges::count(waiting_, '"') % 2 != 0;
     if (!open || waiting_.size() >= Unpacker::kMaxLineBytes)
       sink_.line(row(std::exchange(waiting_, {})), number_);
   }

@@ -34,7 +34,7 @@ std::size_t count_of(const List& list, const Test& test) {
 // Returns nullopt if the list lacks the value. `As` may be an enum in the order of the list.
 template <class As = std::size_t, class List, class Value>
 std::optional<As> position_in(const List& list, const Value& value) {
-  const auto found = std::find(std::begin(list), std::end(list), value);
+  const auto found = std::ranges::find(list, value);
   return found == std::end(list) ? std::nullopt : std::optional(static_cast<As>(found - std::begin(list)));
 }
 template <class T, class... Others>

@@ -275,7 +275,7 @@ PatternIndex::PatternIndex(const std::vector<const Pattern*>& patterns) {
       return uses[a] * b.size() < uses[b] * a.size();  // short words are more frequent in other messages
     };
     std::uint32_t hash = kNoLetters;
-    for (const char c : *std::min_element(keys.begin(), keys.end(), is_rarer)) hash = hash_with(hash, c);
+    for (const char c : *std::ranges::min_element(keys, is_rarer)) hash = hash_with(hash, c);
     buckets_[hash & (buckets_.size() - 1)].push_back({hash, static_cast<std::uint32_t>(i)});
   }
 }

@@ -54,7 +54,7 @@ class MessageLoader {
     product.stack_mark = row.text("stack_mark");
     product.is_read = product.library != 0;
     ids_ = row.choice("ids", Pattern::type_names(), Pattern::Type::Word);
-    if (std::count(products_.begin(), products_.end(), product.name) > 1)
+    if (std::ranges::count(products_, product.name) > 1)
       row.complain("name", "another file describes this product too");
     tables_.fields.push_back(read_fields(root, "fields"));
     for (const std::string& logger : row.texts("loggers")) {
@@ -210,7 +210,7 @@ std::vector<std::string_view> fixed_texts() {
       add(row.words);
       for (const FieldRule& rule : row.fields) {
         add(rule.patterns);
-        texts.insert(texts.end(), rule.names.begin(), rule.names.end());
+        texts.append_range(rule.names);
       }
     }
   }

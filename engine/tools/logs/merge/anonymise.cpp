@@ -26,7 +26,7 @@ std::size_t end_of_token(std::string_view text, std::size_t at) {
   const std::size_t close =
       end_of_run(text, at + open, [](char c) { return is_hex_digit(c) || c == ':' || c == '.'; });
   const std::string_view six = text.substr(at, close - at);
-  if (six.contains("::") || std::count(six.begin(), six.end(), ':') > 3)
+  if (six.contains("::") || std::ranges::count(six, ':') > 3)
     return close + (text.substr(close).starts_with(']') ? open : 0);
   std::size_t end = end_of_run(text, at, is_of_name);
   while (end > at + 1 && (text[end - 1] == '.' || text[end - 1] == '-')) --end;

@@ -66,7 +66,7 @@ class Comparison {
     const auto agreeing = [&](TimeUs offset) {
       return count_of(follows->second, [&](TimeUs follow) {
         const TimeUs until = follow + offset + kAgreeUs;
-        const auto next = std::upper_bound(leads->second.begin(), leads->second.end(), until);
+        const auto next = std::ranges::upper_bound(leads->second, until);
         return next != leads->second.begin() && until - *std::prev(next) < kSoonUs;
       });
     };

@@ -110,7 +110,7 @@ std::uint32_t EventBuffer::keep_configuration(const Reading& reading) {
   const auto ids = [&](const std::vector<std::string_view>& names) {
     std::vector<Names::Id> all =
         mapped(names, [&](std::string_view name) { return found_.names.id(name); });
-    std::sort(all.begin(), all.end());
+    std::ranges::sort(all);
     return all;
   };
   const Configuration configuration{ids(reading.voters), ids(reading.outgoing), ids(reading.learners),

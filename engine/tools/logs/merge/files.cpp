@@ -35,7 +35,7 @@ std::vector<std::string> files_of(const std::string& path, std::vector<std::stri
   }
   if (error) complaints.push_back(path + ": " + error.message());
   if (files.empty()) complaints.push_back(path + ": the folder has no files");
-  std::sort(files.begin(), files.end());
+  std::ranges::sort(files);
   return files;
 }
 

@@ -30,8 +30,7 @@ void put_in_order(Collection& found) {
   };
   // Several events of the same line, such as a list, keep their order.
   const auto is_before = [&](const Event& a, const Event& b) { return order_of(a) < order_of(b); };
-  if (!std::is_sorted(found.events.begin(), found.events.end(), is_before))
-    std::stable_sort(found.events.begin(), found.events.end(), is_before);
+  if (!std::ranges::is_sorted(found.events, is_before)) std::ranges::stable_sort(found.events, is_before);
 }
 
 // If all files are in one folder, removes its name from their paths.
@@ -110,7 +109,7 @@ void History::build_indexes() {
                       (run.store != 0 && !run.has_several_stores);
       runs.was_restored = runs.was_restored || run.restored;
     }
-    std::sort(runs.spans.begin(), runs.spans.end());
+    std::ranges::sort(runs.spans);
     for (std::size_t i = 1; i < runs.spans.size(); ++i)
       runs.spans[i].second = std::max(runs.spans[i].second, runs.spans[i - 1].second);
   }
@@ -133,10 +132,8 @@ void History::sum_up_runs() {
       if (run.product != 0) rank = {!products()[run.product].is_library, rank.second + run.events + 1};
     }
   }
-  program_ =
-      static_cast<Dialect>(std::max_element(by_dialect.begin(), by_dialect.end()) - by_dialect.begin());
-  product_ =
-      static_cast<ProductId>(std::max_element(by_product.begin(), by_product.end()) - by_product.begin());
+  program_ = static_cast<Dialect>(std::ranges::max_element(by_dialect) - by_dialect.begin());
+  product_ = static_cast<ProductId>(std::ranges::max_element(by_product) - by_product.begin());
   const bool has_hashicorp = by_dialect[static_cast<std::size_t>(Dialect::Hashicorp)] > 0;
   if (timeout_us_ == 0) timeout_us_ = products()[product_].election_us;
   if (timeout_us_ == 0) timeout_us_ = (has_hashicorp ? 5 : 1) * kSecondUs;
@@ -145,7 +142,7 @@ void History::sum_up_runs() {
 MemberList History::members_of(const std::vector<Names::Id>& names) const {
   MemberList members = mapped(names, [this](Names::Id name) { return member_named(name); });
   std::erase(members, kNobody);
-  std::sort(members.begin(), members.end());
+  std::ranges::sort(members);
   members.erase(std::unique(members.begin(), members.end()), members.end());
   return members;
 }

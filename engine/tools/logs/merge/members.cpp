@@ -81,9 +81,9 @@ class Census {
       for (const Names::Id name : {event.peer_name, event.leader_name}) mentioned_.insert(name);
       leaders_.insert(event.leader_name);
       const Configuration& configuration = found.configuration(event);
-      mentioned_.insert(configuration.voters.begin(), configuration.voters.end());
-      voters_.insert(configuration.voters.begin(), configuration.voters.end());
-      mentioned_.insert(configuration.learners.begin(), configuration.learners.end());
+      mentioned_.insert_range(configuration.voters);
+      voters_.insert_range(configuration.voters);
+      mentioned_.insert_range(configuration.learners);
     }
     mentioned_.erase(0);
     join_names();

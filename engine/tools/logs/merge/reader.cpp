@@ -148,7 +148,7 @@ Source& Reader::source_of(const WholeLine& line) {
   const Names::Id label = found_.names.id(record_.label.empty() ? line.caption : record_.label);
   std::list<Source>& sources = text.sources[label];
   const ProductId product = reading_.known ? reading_.product : ProductId{0};
-  const auto fits = std::find_if(sources.begin(), sources.end(), [&](const Source& source) {
+  const auto fits = std::ranges::find_if(sources, [&](const Source& source) {
     return is_built_on(source.product(), product) || is_built_on(product, source.product());
   });
   if (fits == sources.end()) return sources.emplace_front(found_, label, line.part);

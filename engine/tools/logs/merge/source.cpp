@@ -94,8 +94,7 @@ void Source::note_line(Process& process, const Record& record, const Reading& re
   auto& sentences = process.sentences;
   if (sentences.back() == 0) {
     const std::uint64_t sentence = sentence_in(record.message.substr(0, kMaxSentenceBytes));
-    *std::find_if(sentences.begin(), sentences.end(),
-                  [&](auto one) { return one == 0 || one == sentence; }) = sentence;
+    *std::ranges::find_if(sentences, [&](auto one) { return one == 0 || one == sentence; }) = sentence;
   }
   if (process.lines++ == 0) process.first_us = line.time_us;
   // If lines of several members alternate, the guessed member is uncertain.
@@ -125,7 +124,7 @@ void Source::set_zone(TimeUs zone_us) {
   }
   for (std::size_t at = first_event_; at < found_.events.size(); ++at) {
     Event& event = found_.events[at];
-    if (std::binary_search(all_.begin(), all_.end(), event.process)) event.move(-zone_us);
+    if (std::ranges::binary_search(all_, event.process)) event.move(-zone_us);
   }
 }
 

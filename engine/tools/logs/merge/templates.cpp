@@ -214,7 +214,7 @@ bool count_line(Template& all, Place place, const std::optional<Stamp>& stamp) {
 void set_example(Template& all, Place place, std::string_view message) {
   all.place = place;
   all.text = base::beginning(trimmed(message), TemplateTable::kMaxTextBytes);
-  std::replace_if(all.text.begin(), all.text.end(), is_space, ' ');
+  std::ranges::replace_if(all.text, is_space, ' ');
   all.guess = guess_for(message);
 }
 

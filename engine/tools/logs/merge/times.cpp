@@ -91,7 +91,7 @@ void complete_times(Collection& found) {
   change_times(found, move);
   complete_dates(found);
   // A log without any time follows the one that was read before it, or else begins with the first one.
-  const auto first = std::find_if(all.begin(), all.end(), is_dated);
+  const auto first = std::ranges::find_if(all, is_dated);
   TimeUs beside_us = first == all.end() ? 0 : first->first_us;
   for (std::size_t i = 0; i < all.size(); ++i) {
     if (is_dated(all[i])) beside_us = all[i].last_us;
@@ -110,7 +110,7 @@ void refine_seconds(Collection& found) {
   for (int pass = 0, calm = 0; pass < 2 * kRounds && calm < 2; ++pass) {
     ++calm;
     for (const auto& [cause, effect] : pairs) calm = put_before(*cause, *effect) ? 0 : calm;
-    std::reverse(pairs.begin(), pairs.end());
+    std::ranges::reverse(pairs);
   }
   // Use the middle of the remaining range, which keeps the order.
   for (Event& event : events) {

@@ -35,7 +35,7 @@ TimeUs round_trip_us(const History& history, TimeUs time_us) {
   constexpr TimeUs kNearUs = 60 * kSecondUs;
   const auto trip_us = [](const Vote& vote) { return vote.answered->time_us - vote.asked->time_us; };
   auto trips = mapped(pair_votes(history.between(time_us - kNearUs, time_us + kNearUs), false), trip_us);
-  std::sort(trips.begin(), trips.end());
+  std::ranges::sort(trips);
   return trips.empty() ? 0 : trips[trips.size() / 2];
 }
 

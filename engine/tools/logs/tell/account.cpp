@@ -236,8 +236,8 @@ class Storyteller {
     }
     for (auto& [key, fact] : troubles) {
       fact->detail = duration(fact->amount_us);
-      say(std::get<std::string>(key), *fact, *std::min_element(fact->lines.begin(), fact->lines.end()),
-          false, {{"often", fact->count > 1}});
+      say(std::get<std::string>(key), *fact, *std::ranges::min_element(fact->lines), false,
+          {{"often", fact->count > 1}});
     }
   }
 

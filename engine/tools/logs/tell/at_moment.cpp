@@ -182,7 +182,7 @@ Moment Moments::at(TimeUs time_us) const {
     if (partition.outage->kind == Outage::Kind::Link || !partition.has_both_logs) continue;
     // Separate the members of this outage from the others on their previous side.
     const std::vector<int> before = moment.sides;
-    const int next = 1 + *std::max_element(before.begin(), before.end());
+    const int next = 1 + *std::ranges::max_element(before);
     for (const MemberId member : partition.outage->members) moment.sides[member] = next + before[member];
   }
   const auto first = std::ranges::partition_point(

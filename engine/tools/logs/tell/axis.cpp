@@ -17,7 +17,7 @@ Axis::Axis(const Account& account) {
   for (const Event& event : account.history.events()) {
     if (event.is(Kind::AskedVote, Kind::Candidate, Kind::SlowSync)) moments.push_back(event.time_us);
   }
-  std::sort(moments.begin(), moments.end());
+  std::ranges::sort(moments);
   TimeUs at = 0;
   for (std::size_t i = 0; i < moments.size(); ++i) {
     const TimeUs gap_us = i == 0 ? 0 : moments[i] - moments[i - 1];

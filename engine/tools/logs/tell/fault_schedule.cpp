@@ -62,7 +62,7 @@ class Clock {
     std::vector<TimeUs> moments = mapped(account.story, &Sentence::time_us);
     for (const LeaderTerm& leader_term : account.chronicle.leader_terms)
       moments.push_back(leader_term.from_us);
-    std::sort(moments.begin(), moments.end());
+    std::ranges::sort(moments);
     TimeUs at = 0;
     for (std::size_t i = 0; i < moments.size(); ++i) {
       if (i > 0) at += std::min(moments[i] - moments[i - 1], quiet_us_);
@@ -246,7 +246,7 @@ class ScheduleBuilder {
               fault.until_us + (staging.hits_leader ? 0 : kBecauseUs) >= fell_us - timeout_us_) &&
              contains(fault.members, finding.members[0]);
     };
-    auto fault = std::find_if(faults_.begin(), faults_.end(), is_it);
+    auto fault = std::ranges::find_if(faults_, is_it);
     if (fault == faults_.end()) {
       fault = faults_.insert(fault, {staging.kind, finding.members, fell_us, lead.until_us, true,
                                      std::min(finding.measured_us, sim::kMaxSyncUs)});

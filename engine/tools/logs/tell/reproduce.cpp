@@ -44,7 +44,7 @@ std::vector<Lead> leads_of(const lab::Scenario& scenario, const std::vector<Lead
       if (raft && event.raft.kind == raft::Event::Kind::BecameLeader)
         leads.push_back({member, event.time_us, scenario.end_us()});
       if (!crashed && (!raft || event.raft.kind != raft::Event::Kind::BecameFollower)) continue;
-      const auto lead = std::find_if(leads.begin(), leads.end(), [&](const Lead& one) {
+      const auto lead = std::ranges::find_if(leads, [&](const Lead& one) {
         return one.member == member && one.until_us == scenario.end_us();
       });
       if (lead == leads.end()) continue;
@@ -219,7 +219,7 @@ void mend(const Account& account, Reproduction& made) {
   lab::Scenario by_chance = twin;
   std::vector<lab::Action>& actions = by_chance.actions;
   const auto forced = [](const lab::Action& action) { return action.command.kind == Act::Timeout; };
-  const auto first = std::find_if(actions.begin(), actions.end(), forced);
+  const auto first = std::ranges::find_if(actions, forced);
   if (first != actions.end())
     actions.erase(std::remove_if(first + 1, actions.end(), forced), actions.end());
   for (lab::Scenario* scenario : {&twin, &by_chance}) {

@@ -154,7 +154,7 @@ Cases clock_jump_cases(const History& history, const Chronicle&) {
       fact.prove(first_of(history.events(), [&](const Event& event) { return event.place == place; }));
     }
     if (fact.lines.empty()) continue;
-    std::sort(fact.lines.begin(), fact.lines.end());
+    std::ranges::sort(fact.lines);
     fact.from_us = fact.lines.front()->time_us;
     fact.until_us = fact.lines.back()->time_us;
   }

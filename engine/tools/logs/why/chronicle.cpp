@@ -70,7 +70,7 @@ void find_last_word(const History& history, const Chronicle& chronicle, LeaderTe
   std::erase(telling, leader_term.member);
   std::size_t needed = std::clamp<std::size_t>(telling.size(), 1, (history.members().size() + 1) / 2);
   Lines lines = mapped(lost, [](const auto& one) { return one.second; });
-  std::sort(lines.begin(), lines.end());
+  std::ranges::sort(lines);
   for (const Event* line : lines) {
     if (--needed == 0 || line->self == leader_term.member)
       return leader_term.end(Ending::Unseen, line, line->time_us);

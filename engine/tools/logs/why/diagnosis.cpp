@@ -106,7 +106,7 @@ class Doctor {
       if (!fact) return std::nullopt;
       facts.push_back(std::move(*fact));
     }
-    if (any_of(cause.contradicted_by, [&](auto& against) { return check(one, against); }))
+    if (any_of(cause.contradicted_by, [&](auto& against) { return check(one, against).has_value(); }))
       return std::nullopt;
     const Fact* named = first_of(facts, [](const Fact& fact) { return !fact.members.empty(); });
     Fact principal = named == nullptr ? one.fact : *named;
@@ -165,7 +165,7 @@ class Doctor {
     Answer no_writes =
         cause.about == "no_leader" ? holds(tell_of_leaders(history_), one.fact) : ask(one, cause.no_writes);
     const auto explains_it = [&](const Draft& draft) { return accounts_for(draft, cause, one, scope); };
-    auto draft = std::find_if(drafts_.begin(), drafts_.end(), explains_it);
+    auto draft = std::ranges::find_if(drafts_, explains_it);
     if (draft == drafts_.end()) {
       draft = draft_for(cause, one, *principal);
       const bool worse =
@@ -223,7 +223,7 @@ class Doctor {
 
   // Repeats of a cause share a draft, and so does all planned work.
   std::vector<Draft>::iterator draft_for(const Cause& cause, const Case& one, const Fact& principal) {
-    const auto draft = std::find_if(drafts_.begin(), drafts_.end(), [&](const Draft& known) {
+    const auto draft = std::ranges::find_if(drafts_, [&](const Draft& known) {
       const bool same = known.principal.members == principal.members && cause.about != "broken_rule";
       return (known.cause == &cause && (is_shared(cause) || same)) ||
              (cause.planned && known.cause->planned && known.cause->symptom == cause.symptom);
@@ -255,7 +255,7 @@ class Doctor {
     const Remedy& remedy = knowledge_.remedy_for(
         cause, history_.product(), history_.text(versioned == nullptr ? 0 : versioned->version));
     const Fact& principal = is_shared(cause) ? draft.all : draft.principal;
-    const auto is_met = [&](auto& condition) { return check(draft.worst, condition); };
+    const auto is_met = [&](auto& condition) { return check(draft.worst, condition).has_value(); };
     Finding finding;
     finding.cause = cause.family;
     finding.name = cause.name;

@@ -91,7 +91,7 @@ bool DiskEpochs::is_sure(const Event& event) const {
 }
 
 bool DiskEpochs::any_between(const std::vector<TimeUs>& times, const Event& a, const Event& b) {
-  const auto after = std::upper_bound(times.begin(), times.end(), std::min(a.time_us, b.time_us));
+  const auto after = std::ranges::upper_bound(times, std::min(a.time_us, b.time_us));
   return after != times.end() && *after <= std::max(a.time_us, b.time_us);
 }
 

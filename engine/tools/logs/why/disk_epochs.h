@@ -30,9 +30,7 @@ class DiskEpochs {
   // The member's cluster, as a number. Members that had contact or know each other have the same one.
   std::uint32_t cluster(MemberId member) const { return clusters_[member]; }
   // Whether the logs mention no other member of its cluster.
-  bool is_alone(MemberId member) const {
-    return std::count(clusters_.begin(), clusters_.end(), clusters_[member]) < 2;
-  }
+  bool is_alone(MemberId member) const { return std::ranges::count(clusters_, clusters_[member]) < 2; }
 
  private:
   static bool any_between(const std::vector<TimeUs>& times, const Event& a, const Event& b);

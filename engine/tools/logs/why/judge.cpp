@@ -61,7 +61,7 @@ class Judge {
   // In a violation, members and events are numbered from 1.
   void violate(Property property, MemberList members, std::uint64_t about, const Event& a, const Event& b,
                std::string why) {
-    std::sort(members.begin(), members.end());
+    std::ranges::sort(members);
     sim::Violation violation;
     violation.property = property;
     violation.time_us = std::max(a.time_us, b.time_us);

@@ -82,8 +82,7 @@ void read_causes(const TableRow& root, Knowledge& known) {
     const std::string name = row.text("name", true);
     if (has_cause(known, name)) row.complain("name", "there is a cause \"" + name + "\" already");
     const std::string before = row.text("before");
-    const auto place = std::find_if(known.causes.begin(), known.causes.end(),
-                                    [&](const Cause& other) { return other.name == before; });
+    const auto place = std::ranges::find(known.causes, before, &Cause::name);
     if (!before.empty() && place == known.causes.end())
       row.complain("before", "unknown cause \"" + before + '"');
     Cause& cause = *known.causes.emplace(place);

@@ -50,7 +50,7 @@ TimeUs LivenessEvidence::last_across(const MemberList& some, TimeUs until_us) co
   TimeUs last_us = 0;
   for (const auto& [pair, times] : contacts_) {
     if (contains(some, pair.first) == contains(some, pair.second)) continue;
-    const auto later = std::lower_bound(times.begin(), times.end(), until_us);
+    const auto later = std::ranges::lower_bound(times, until_us);
     if (later != times.begin()) last_us = std::max(last_us, *std::prev(later));
   }
   return last_us;

@@ -304,8 +304,7 @@ class Outages {
       });
       return silence.sign == nullptr || (leaves && !silence.met_again) || stood_still;
     });
-    std::sort(silences_.begin(), silences_.end(),
-              [](const Silence& a, const Silence& b) { return a.from_us < b.from_us; });
+    std::ranges::sort(silences_, {}, &Silence::from_us);
     silence_index_ = SpanIndex(silences_);
     for (std::size_t i = 0; i < silences_.size();) {
       together_.clear();

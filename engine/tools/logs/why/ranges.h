@@ -33,7 +33,7 @@ bool covers(const Span& span, TimeUs time_us) {
 // Keeps the list sorted and without duplicates. Ignores kNobody.
 inline void add_member(MemberList& members, MemberId member) {
   if (member != kNobody && !contains(members, member))
-    members.insert(std::upper_bound(members.begin(), members.end(), member), member);
+    members.insert(std::ranges::upper_bound(members, member), member);
 }
 inline void add_members(MemberList& members, const MemberList& more) {
   for (const MemberId member : more) add_member(members, member);

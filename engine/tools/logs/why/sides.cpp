@@ -92,7 +92,7 @@ std::vector<MemberList> find_sides(const History& history, const Callers& caller
         if (told && !breaks.broken.contains(pair) && seen.insert(other).second) side.push_back(other);
       }
     }
-    std::sort(side.begin(), side.end());
+    std::ranges::sort(side);
     if (callers.are_all() && side.size() == 1 && !history.member(first).has_log()) {
       unreached.push_back(first);
     } else {

@@ -130,8 +130,8 @@ bool arranges_run(const lab::SettingInfo& setting) {
   constexpr std::array<std::string_view, 8> kNames{
       "members",         "logs", "seed", "election_timeout", "heartbeat", "tick", "request_timeout",
       "request_deadline"};
-  return std::count(kGroups.begin(), kGroups.end(), setting.group) > 0 ||
-         std::count(kNames.begin(), kNames.end(), setting.name) > 0 || setting.name.starts_with("sync_");
+  return std::ranges::contains(kGroups, setting.group) || std::ranges::contains(kNames, setting.name) ||
+         setting.name.starts_with("sync_");
 }
 
 }  // namespace
@@ -162,8 +162,7 @@ lab::Timeline check_steps(const lab::AnswerVariant& variant, const AnswerRun& ru
       const auto is_it = [&](const auto& flight) {
         return flight.second.message.from == point.server && flight.second.message.to == point.to;
       };
-      if (point.to != raft::kNone &&
-          std::none_of(timeline.world().flights().begin(), timeline.world().flights().end(), is_it))
+      if (point.to != raft::kNone && std::ranges::none_of(timeline.world().flights(), is_it))
         report("step ", i + 1, " points at a message that is not on its way");
     }
   }

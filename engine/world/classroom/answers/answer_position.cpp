@@ -39,7 +39,7 @@ base::Status read_choice_in_link(const lab::AnswerRunSpec& run, const lab::LinkP
   if (position.first && run.variants[*position.first].first_answer.empty())
     return wrong_value("first", "an option with two questions", link.value("first"));
   std::string tried = link.value("tried");
-  std::replace(tried.begin(), tried.end(), '.', ' ');
+  std::ranges::replace(tried, '.', ' ');
   for (const std::string& word : base::words_in(tried)) {
     const auto variant = parse_ordinal("tried", word, run.variants.size());
     if (!variant) return variant.error();

@@ -23,7 +23,7 @@ std::string without_replaced_lines(std::string_view lines) {
   while (!lines.empty()) {
     const std::string_view line = lines.substr(0, lines.find('\n'));
     lines.remove_prefix(line.size());
-    if (lines.find(base::text('\n', line.substr(0, line.find('=')), '=')) == std::string_view::npos)
+    if (!lines.contains(base::text('\n', line.substr(0, line.find('=')), '=')))
       kept += base::text(line, '\n');
     lines.remove_prefix(std::min<std::size_t>(1, lines.size()));
   }
@@ -57,8 +57,7 @@ lab::Resumable<bool> play_answer_step(lab::Timeline& timeline, const lab::Answer
     for (const lab::TimedDecision& each : log.decisions) {
       if (step.server == raft::kNone || is_wanted(each)) rules.add(each.decision);
     }
-    if ((step.server == raft::kNone ||
-         std::any_of(log.decisions.begin(), log.decisions.end(), is_wanted)) &&
+    if ((step.server == raft::kNone || std::ranges::any_of(log.decisions, is_wanted)) &&
         (!step.until || step.until->holds(timeline.world())))
       co_return true;
   }

@@ -41,7 +41,7 @@ lab::Chapter chapter_in_file(std::size_t number) {
 }
 
 bool lists_name(const std::vector<std::string>& names, std::string_view name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
+  return std::ranges::contains(names, name);
 }
 
 }  // namespace
@@ -81,8 +81,8 @@ AnswerPlace find_answer(std::string_view id) {
 bool may_be_answer_id(std::string_view id) {
   const auto& files = embedded::chapters::files();
   const std::string quoted = base::text('"', id, '"');
-  return std::any_of(files.begin(), files.end(),
-                     [&](const embedded::File& file) { return file.text().contains(quoted); });
+  return std::ranges::any_of(files,
+                             [&](const embedded::File& file) { return file.text().contains(quoted); });
 }
 
 base::Error unknown_answer(const std::string& id) {

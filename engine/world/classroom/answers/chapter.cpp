@@ -29,7 +29,7 @@ class BlockReader : public json::FieldReader {
 
   std::uint32_t line_of(const std::string& path) const {
     const std::string_view before = source_.substr(0, block_.value_at(path));
-    return static_cast<std::uint32_t>(1 + std::count(before.begin(), before.end(), '\n'));
+    return static_cast<std::uint32_t>(1 + std::ranges::count(before, '\n'));
   }
 
  private:
@@ -79,7 +79,7 @@ AnswerStep read_answer_step(BlockReader& reader, const json::Json& one, const st
       step.shows_decision = true;
     } else if (word == "timer") {
       step.shows_decision = step.shows_timer = true;
-    } else if (const auto detail = std::find(kStageDetailNames.begin(), kStageDetailNames.end(), word);
+    } else if (const auto detail = std::ranges::find(kStageDetailNames, word);
                detail != kStageDetailNames.end()) {
       step.details.add(static_cast<StageDetail>(detail - kStageDetailNames.begin()));
     } else if (const auto point = parse_step_point(word, reader.servers())) {
@@ -206,7 +206,7 @@ void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& a
   const AnswerVariant failure = run.variants.front();
   const json::Words of_run{"scenario", "from", "do", "same", "hide", "harm", "steps"};
   json::Words of_option{"value", "first", "set", "then", "verdict", "adds", "summary", "applies", "partly"};
-  of_option.insert(of_option.end(), of_run.begin(), of_run.end());
+  of_option.append_range(of_run);
   run.has_choice = true;
   run.second_question = reader.text(choice, "choice", "second", kMaxWords, false);
   std::size_t right = 0;
@@ -397,7 +397,7 @@ void read_answer_fields(BlockReader& reader, const json::Json& root, Answer& ans
   json::Words fields{"open",   "from",   "do",  "stage", "show", "details", "steps", "switch", "slider",
                      "choice", "attack", "set", "adds",  "hide", "harm",    "turn",  "board"};
   const auto is_given = [&](const std::string& field) { return root.contains(field); };
-  if (!answer.run && std::any_of(fields.begin(), fields.end(), is_given)) answer.run.emplace();
+  if (!answer.run && std::ranges::any_of(fields, is_given)) answer.run.emplace();
   fields.insert(fields.begin(),
                 {"id", "formerly", "moved_from", "source", "also", "related", "explains", "rule", "code"});
   if (!reader.is_object(root, "", fields)) return;
@@ -422,7 +422,7 @@ std::string take_short_answer(std::vector<Paragraph>& text) {
   if (text.empty()) return {};
   std::vector<Phrase>& phrases = text.front().phrases;
   const auto has = [](Phrase::Face face) { return [face](const Phrase& one) { return one.face == face; }; };
-  auto end = std::find_if(phrases.begin(), phrases.end(), has(Phrase::Face::Plain));
+  auto end = std::ranges::find_if(phrases, has(Phrase::Face::Plain));
   if (std::none_of(phrases.begin(), end, has(Phrase::Face::Strong))) return {};
   std::string lead;
   for (auto one = phrases.begin(); one != end; ++one) lead += one->text;
@@ -506,22 +506,20 @@ std::string name_of_chapter(std::string_view file) {
 
 Protocol with_lines(Protocol protocol, const Protocol& added) {
   for (const ProtocolLine& line : added) {
-    const auto former = std::find_if(protocol.begin(), protocol.end(),
-                                     [&](const ProtocolLine& other) { return other.id == line.id; });
+    const auto former = std::ranges::find(protocol, line.id, &ProtocolLine::id);
     if (former != protocol.end()) {
       *former = line;
     } else {
       protocol.push_back(line);
     }
   }
-  std::stable_sort(protocol.begin(), protocol.end(),
-                   [](const ProtocolLine& a, const ProtocolLine& b) { return a.role < b.role; });
+  std::ranges::stable_sort(protocol, {}, &ProtocolLine::role);
   return protocol;
 }
 
 const AnswerVariant* AnswerRunSpec::right_option() const {
-  const auto right = std::find_if(variants.begin(), variants.end(),
-                                  [](const AnswerVariant& variant) { return !variant.adds.empty(); });
+  const auto right =
+      std::ranges::find_if(variants, [](const AnswerVariant& variant) { return !variant.adds.empty(); });
   return right != variants.end() ? &*right : nullptr;
 }
 
@@ -559,7 +557,7 @@ base::Result<Chapter> parse_chapter(const std::string& file, std::string_view ma
   for (std::size_t i = 0; i < text->sections.size(); ++i) {
     auto answer = read_answer(file, *text, text->sections[i], i + 1);
     const auto has_its_id = [&](const Answer& other) { return other.id == answer->id; };
-    if (answer && std::any_of(chapter.answers.begin(), chapter.answers.end(), has_its_id))
+    if (answer && std::ranges::any_of(chapter.answers, has_its_id))
       mistakes.push_back(base::text(file, ": \"", answer->question, "\": expected an id of its own, got \"",
                                     answer->id, "\" again"));
     if (answer) chapter.answers.push_back(std::move(*answer));

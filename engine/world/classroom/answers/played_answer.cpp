@@ -40,14 +40,14 @@ std::vector<PlayedAnswer::Option> PlayedAnswer::options() const {
     const auto shares_first = [&](std::size_t other) {
       return all[other].first_answer == all[i].first_answer;
     };
-    const bool is_listed = std::any_of(found.begin(), found.end(),
-                                       [&](const Option& one) { return shares_first(one.variant); });
+    const bool is_listed =
+        std::ranges::any_of(found, [&](const Option& one) { return shares_first(one.variant); });
     if (i == spec->usual || all[i].is_sequel || (position.first && !shares_first(*position.first)) ||
         (asks_more && is_listed))
       continue;
     // A sequel has the name of its option.
-    const bool has_failed = std::any_of(position.tried.begin(), position.tried.end(),
-                                        [&](std::size_t tried) { return all[tried].name == all[i].name; });
+    const bool has_failed = std::ranges::any_of(
+        position.tried, [&](std::size_t tried) { return all[tried].name == all[i].name; });
     found.push_back({i, asks_more, has_failed && !asks_more});
   }
   return found;
@@ -60,8 +60,7 @@ const lab::BoardSwitch* PlayedAnswer::switched_off() const {
 lab::Moves PlayedAnswer::moves_so_far() const {
   const std::vector<std::size_t>& firsts = attack->first_steps;
   return {attack->moves.begin(),
-          attack->moves.begin() +
-              (std::upper_bound(firsts.begin(), firsts.end(), stop().step) - firsts.begin())};
+          attack->moves.begin() + (std::ranges::upper_bound(firsts, stop().step) - firsts.begin())};
 }
 
 void PlayedAnswer::move_to(AnswerPosition to) {

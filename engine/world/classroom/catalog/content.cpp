@@ -117,7 +117,7 @@ ContentKind kind_of_file(std::string_view text) {
     // Markdown around a scenario may also be a lesson whose steps have no blocks yet.
     return is_json || kind != ContentKind::Scenario ? kind : ContentKind::Unknown;
   }
-  if (text.find("\n| time | what | why |") != text.npos) return ContentKind::Report;
+  if (text.contains("\n| time | what | why |")) return ContentKind::Report;
   return !is_json && tables::resembles_table(text) ? ContentKind::Table : ContentKind::Unknown;
 }
 
@@ -169,8 +169,7 @@ Content recognise(std::string name, std::string bytes) {
   const std::string_view whole = decoded ? decoded->text() : content.bytes;
   const std::string_view text = base::trimmed(whole);
   // A string in JSON may quote a lesson's fence, but has no line break. A lesson's front matter may be JSON.
-  const bool is_json =
-      text.starts_with('{') && text.find("\n```") == text.npos && text.find("\n~~~") == text.npos;
+  const bool is_json = text.starts_with('{') && !text.contains("\n```") && !text.contains("\n~~~");
   if (!is_json &&
       (lab::is_lesson(content.bytes) || (text.starts_with("# ") && lab::is_chapter(content.bytes)))) {
     content.kind = ContentKind::Lesson;
@@ -184,7 +183,7 @@ Content recognise(std::string name, std::string bytes) {
 std::string link_in_pasted(const std::string& text) {
   if (recognise("", text).link.empty()) return {};
   // Without spaces, it is one link that a mail may have broken into lines.
-  const char* separators = text.find(' ') == text.npos ? "" : " \t\r\n";
+  const char* separators = !text.contains(' ') ? "" : " \t\r\n";
   for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
     end = std::min(text.find_first_of(separators, at), text.size());
     const lab::LinkParts parts = lab::parts_of_link(text.substr(at, end - at));

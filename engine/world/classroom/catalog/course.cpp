@@ -98,7 +98,7 @@ std::vector<CourseItem> first_path() {
 
 bool is_on_first_path(const CourseItem& item) {
   const std::vector<CourseItem> path = first_path();
-  return std::find(path.begin(), path.end(), item) != path.end();
+  return std::ranges::contains(path, item);
 }
 
 std::string place_of_round(const lab::Chapter& chapter, const lab::Answer& answer) {
@@ -119,8 +119,8 @@ std::string place_of_round(const lab::Chapter& chapter, const lab::Answer& answe
 }
 
 const lab::Answer* ending_of(const lab::Chapter& chapter) {
-  const auto attack = std::find_if(chapter.answers.begin(), chapter.answers.end(),
-                                   [](const lab::Answer& one) { return one.run && one.run->is_finale(); });
+  const auto attack = std::ranges::find_if(
+      chapter.answers, [](const lab::Answer& one) { return one.run && one.run->is_finale(); });
   return chapter.answers.end() - attack > 1 ? &attack[1] : nullptr;
 }
 
@@ -133,7 +133,7 @@ std::optional<std::size_t> next_switch(const lab::Puzzle& board, const std::vect
   for (std::size_t i = 0; i < board.switches.size(); ++i) {
     const std::size_t index = (after ? *after + 1 + i : i) % board.switches.size();
     const std::string key = key_of_broken_rule(board.switches[index]);
-    if (index != after && std::count(finished.begin(), finished.end(), key) == 0) return index;
+    if (index != after && !std::ranges::contains(finished, key)) return index;
   }
   return std::nullopt;
 }
@@ -147,16 +147,14 @@ std::string name_of_rule(const lab::Chapter& chapter, const lab::BoardSwitch& ru
 
 bool has_played_story(const std::vector<std::string>& finished) {
   const std::vector<lab::Answer>& all = invent_raft().answers;
-  return std::any_of(all.begin(), all.end(), [&](const lab::Answer& one) {
-    return one.run && one.run->has_choice &&
-           std::count(finished.begin(), finished.end(), answer_item(one.id).key()) > 0;
+  return std::ranges::any_of(all, [&](const lab::Answer& one) {
+    return one.run && one.run->has_choice && std::ranges::contains(finished, answer_item(one.id).key());
   });
 }
 
 std::string result_of_story(const std::vector<std::string>& finished) {
   std::string result;
-  for (const std::string& key : keys_of_story())
-    result += std::count(finished.begin(), finished.end(), key) > 0 ? '1' : '0';
+  for (const std::string& key : keys_of_story()) result += std::ranges::contains(finished, key) ? '1' : '0';
   return result;
 }
 
@@ -173,20 +171,18 @@ std::optional<CourseItem> next_in_course(const CourseItem& item, bool on_first_p
       item.kind == CourseItem::Kind::Answer && find_answer(item.name).chapter == &invent_raft();
   const bool follows_path = on_first_path || is_round || item == lesson_item(kTourLesson);
   const std::vector<CourseItem> order = follows_path ? order_of_path() : order_of_chapters();
-  const auto at = std::find(order.begin(), order.end(), item);
+  const auto at = std::ranges::find(order, item);
   return order.end() - at > 1 ? std::optional(at[1]) : std::nullopt;
 }
 
 std::optional<CourseItem> item_to_continue(const std::vector<std::string>& finished) {
-  const auto is_open = [&](const CourseItem& item) {
-    return std::find(finished.begin(), finished.end(), item.key()) == finished.end();
-  };
+  const auto is_open = [&](const CourseItem& item) { return !std::ranges::contains(finished, item.key()); };
   const std::vector<CourseItem> path = first_path();
-  const bool is_in_story = !std::all_of(path.begin(), path.end(), is_open);
+  const bool is_in_story = !std::ranges::all_of(path, is_open);
   for (auto key = finished.rbegin(); key != finished.rend(); ++key) {
     for (const std::vector<CourseItem>& order : {order_of_path(), order_of_chapters()}) {
-      const auto at = std::find_if(order.begin(), order.end(),
-                                   [&](const CourseItem& item) { return item.key() == *key; });
+      const auto at =
+          std::ranges::find_if(order, [&](const CourseItem& item) { return item.key() == *key; });
       // Figure 2 is in both. It counts for the path if the reader has come that way: up to release 9, past the finale.
       if (at == order.end() ||
           (at->name == kFigure2 && order.front().name == kTourLesson && is_open(at[-1]) && is_open(at[-2])))
@@ -198,8 +194,7 @@ std::optional<CourseItem> item_to_continue(const std::vector<std::string>& finis
     }
   }
   for (const std::vector<CourseItem>& order : {path, order_of_chapters()}) {
-    if (const auto next = std::find_if(order.begin(), order.end(), is_open); next != order.end())
-      return *next;
+    if (const auto next = std::ranges::find_if(order, is_open); next != order.end()) return *next;
   }
   return std::nullopt;
 }

@@ -92,8 +92,7 @@ base::Result<int> version_in_link(std::string_view query) {
   for (const char* part : kRunParts) {
     const auto value = base::query_value(link, part);
     if (!value) continue;
-    if (value->empty() || !std::all_of(value->begin(), value->end(), is_digit))
-      return lab::kScenarioVersion;
+    if (value->empty() || !std::ranges::all_of(*value, is_digit)) return lab::kScenarioVersion;
     version = kFormerVersion;
   }
   return version;
@@ -159,7 +158,7 @@ std::vector<Exercise> former_versions(const std::string& exercise) {
     const auto is_same = [&](const Exercise& known) {
       return known.name == one.name && known.revision == one.revision;
     };
-    if (std::none_of(versions.begin(), versions.end(), is_same)) versions.push_back(std::move(one));
+    if (std::ranges::none_of(versions, is_same)) versions.push_back(std::move(one));
   };
   const auto add_earlier = [&](const Exercise& later) {
     for (Exercise& earlier : at_earlier_versions(later)) add(std::move(earlier));

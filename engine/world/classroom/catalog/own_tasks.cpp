@@ -28,7 +28,7 @@ constexpr const char* kScenarioEnding = "_scenario";
 
 // Spaces and commas separate names in sets and in the saved progress.
 std::string as_one_word(std::string name) {
-  std::replace_if(name.begin(), name.end(), [](char c) { return c == ' ' || c == ','; }, '_');
+  std::ranges::replace_if(name, [](char c) { return c == ' ' || c == ','; }, '_');
   return name;
 }
 

@@ -42,8 +42,7 @@ std::vector<std::string> linked_names(const lab::Answer& answer, const char* par
 void warn_of_links(const lab::Answer& answer, std::vector<std::string>& lines) {
   const std::string name = name_in_errors(answer);
   for (const std::string& linked : linked_names(answer, "exercise")) {
-    if (std::none_of(exercises().begin(), exercises().end(),
-                     [&](const Exercise& one) { return one.name == linked; }))
+    if (!std::ranges::contains(exercises(), linked, &Exercise::name))
       lines.push_back(
           base::text(name, ": it links to the exercise \"", linked, "\", which is not built in"));
   }
@@ -86,8 +85,8 @@ void warn_of_steps(const lab::Answer& answer, const std::string& run_name,
 }  // namespace
 
 AnswerPlace Reading::find(std::string_view id) const {
-  const auto found = std::find_if(answers.begin(), answers.end(),
-                                  [&](const AnswerPlace& one) { return one.answer->id == id; });
+  const auto found =
+      std::ranges::find_if(answers, [&](const AnswerPlace& one) { return one.answer->id == id; });
   return found != answers.end() ? *found : AnswerPlace{};
 }
 
@@ -167,7 +166,7 @@ std::vector<std::string> check(const lab::Chapter& chapter, EventBudget budget) 
     for (std::string& problem : check(answer, budget)) problems.push_back(std::move(problem));
     if (budget.is_spent()) break;
     std::vector<std::string> linked = linked_names(answer, "answer");
-    linked.insert(linked.end(), answer.related.begin(), answer.related.end());
+    linked.append_range(answer.related);
     for (const std::string& id : linked) {
       if (reading.find(id).answer == nullptr && find_answer(id).answer == nullptr)
         problems.push_back(

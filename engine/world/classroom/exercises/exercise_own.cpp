@@ -56,8 +56,8 @@ std::string renamed(std::string_view text, const Own& own) {
     at = end;
     const bool server = word.size() == 2 && word[0] == 'S' && word[1] >= '1' && word[1] <= '9' &&
                         static_cast<std::size_t>(word[1] - '1') < own.servers.size();
-    const auto found = std::find_if(own.words.begin(), own.words.end(),
-                                    [&](const auto& pair) { return pair.first == word; });
+    const auto found =
+        std::ranges::find_if(own.words, [&](const auto& pair) { return pair.first == word; });
     if (server) {
       out += 'S' + std::to_string(own.servers[static_cast<std::size_t>(word[1] - '1')] + 1);
     } else {
@@ -191,8 +191,7 @@ bool is_same_for_all(const Exercise& exercise) {
   const auto is_fixed = [&](const Answer& answer) {
     return (!answer.holds || !exercise.table.empty()) && renamed(answer.says, changed) == answer.says;
   };
-  return std::all_of(exercise.answers.begin(), exercise.answers.end(), is_fixed) &&
-         std::all_of(exercise.reasons.begin(), exercise.reasons.end(), is_fixed);
+  return std::ranges::all_of(exercise.answers, is_fixed) && std::ranges::all_of(exercise.reasons, is_fixed);
 }
 
 base::Result<Exercise> with_solution_of(const Exercise& exercise, std::string_view student,

@@ -271,9 +271,8 @@ class Reader {
     Sample sample;
     const auto chosen = [&](const char* field, const std::vector<Answer>& all, const char* wanted) {
       std::string says = fields_.text(value, path, field, kMaxShort, false);
-      const bool offered =
-          (exercise_.several && chosen_in(exercise_, says) != 0) ||
-          std::any_of(all.begin(), all.end(), [&](const Answer& answer) { return answer.says == says; });
+      const bool offered = (exercise_.several && chosen_in(exercise_, says) != 0) ||
+                           std::ranges::contains(all, says, &Answer::says);
       if (!offered && (!says.empty() || !all.empty())) fields_.complain(path, wanted);
       return says;
     };
@@ -388,13 +387,13 @@ ExerciseKind Exercise::kind() const {
   if (!level.empty()) return ExerciseKind::Level;
   if (!repair.empty()) return ExerciseKind::Repair;
   const bool rules =
-      std::any_of(answers.begin(), answers.end(), [](const Answer& answer) { return answer.bug; });
+      std::ranges::any_of(answers, [](const Answer& answer) { return answer.bug.has_value(); });
   if (rules) return ExerciseKind::FindBug;
   return goals.empty() ? ExerciseKind::Predict : ExerciseKind::Construct;
 }
 
 bool Exercise::leaves_unsaid(sim::Property property) const {
-  return std::find(unsaid.begin(), unsaid.end(), property) != unsaid.end();
+  return std::ranges::contains(unsaid, property);
 }
 
 base::Result<Exercise> read_exercise(const std::string& file, std::string_view json) {
@@ -423,7 +422,7 @@ const std::vector<Exercise>& exercises() {
 }
 
 const Exercise* find_exercise(std::string_view name) {
-  const auto found = std::find_if(exercises().begin(), exercises().end(), [&](const Exercise& exercise) {
+  const auto found = std::ranges::find_if(exercises(), [&](const Exercise& exercise) {
     return exercise.name == name || (exercise.formerly == name && !name.empty());
   });
   return found == exercises().end() ? nullptr : &*found;

@@ -112,10 +112,10 @@ std::map<std::string, std::string> shortcut_answers(const Exercise& own) {
   for (const Log& log : logs) {
     lengths.push_back(log.size());
     last_terms.push_back(log.back());
-    terms.insert(log.begin(), log.end());
+    terms.insert_range(log);
   }
-  std::sort(lengths.begin(), lengths.end());
-  std::sort(last_terms.begin(), last_terms.end());
+  std::ranges::sort(lengths);
+  std::ranges::sort(last_terms);
   const std::size_t median = logs.size() / 2;
   std::map<std::string, std::string> all{{"the middle option", own.answers[own.answers.size() / 2].says}};
   if (own.several) {
@@ -136,8 +136,7 @@ std::map<std::string, std::string> shortcut_answers(const Exercise& own) {
       const auto has_next = [&](const Log& other) {
         return longest < other.size() && other[longest] == log[longest];
       };
-      while (longest < log.size() &&
-             std::cmp_greater_equal(std::count_if(logs.begin(), logs.end(), has_next), servers))
+      while (longest < log.size() && std::cmp_greater_equal(std::ranges::count_if(logs, has_next), servers))
         ++longest;
     }
     return longest;
@@ -198,8 +197,8 @@ Fairness fairness_of_generated(const Exercise& exercise) {
   std::size_t pairs = 0;
   for (const auto& [answer, students] : solutions) pairs += students * (students - 1);
   const auto is_rarer = [](const auto& a, const auto& b) { return a.second < b.second; };
-  const auto guess = std::max_element(solutions.begin(), solutions.end(), is_rarer);
-  const auto shortcut = std::max_element(shortcuts.begin(), shortcuts.end(), is_rarer);
+  const auto guess = std::ranges::max_element(solutions, is_rarer);
+  const auto shortcut = std::ranges::max_element(shortcuts, is_rarer);
   return {percent_of(pairs, kStudents * (kStudents - 1)), percent_of(guess->second, kStudents),
           shortcut->first, percent_of(shortcut->second, kStudents),
           exercise.has_rounds() ? std::optional(retries_of(exercise, cases, guess->first)) : std::nullopt};

@@ -322,7 +322,7 @@ nlohmann::json with_generated_case(nlohmann::json exercise, std::uint64_t seed) 
   static_assert(kCases.size() == kGenerators.size());
   base::Prng prng(seed, 2);
   const std::string name = exercise["generator"].get<std::string>();
-  const auto place = std::find(kGenerators.begin(), kGenerators.end(), name) - kGenerators.begin();
+  const auto place = std::ranges::find(kGenerators, name) - kGenerators.begin();
   const std::string patch =
       kCases.at(static_cast<std::size_t>(place))(prng, CaseWriter(lacks_no_op(exercise)));
   exercise.merge_patch(json::JsonText::read(name, patch)->root());

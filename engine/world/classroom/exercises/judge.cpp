@@ -29,8 +29,7 @@ std::string times(std::uint32_t count) { return count == 1 ? "once" : std::to_st
 // The scenario without manual actions, and without fields that do not affect the cluster.
 std::string as_given(lab::Scenario scenario) {
   const auto by_hand = [](const lab::Action& action) { return action.step.has_value(); };
-  scenario.actions.erase(std::remove_if(scenario.actions.begin(), scenario.actions.end(), by_hand),
-                         scenario.actions.end());
+  std::erase_if(scenario.actions, by_hand);
   scenario.expectations.clear();
   scenario.moments.clear();
   scenario.sources.clear();
@@ -141,7 +140,7 @@ std::string wrongly_told(const Exercise& exercise) {
   const auto is_told = [&](sim::Property property) { return !exercise.leaves_unsaid(property); };
   if (!exercise.goals.empty()) {
     const std::vector<sim::Property> by_itself = broken_in(exercise.scenario);
-    const auto told = std::find_if(by_itself.begin(), by_itself.end(), is_told);
+    const auto told = std::ranges::find_if(by_itself, is_told);
     if (told != by_itself.end())
       return std::string("\"") + sim::describe(*told) +
              "\" is broken before any action; should it be \"unsaid\"?";
@@ -150,14 +149,13 @@ std::string wrongly_told(const Exercise& exercise) {
   if (!work) return {};  // reported with the solution
   const std::vector<sim::Property> broken =
       broken_in(work->recording ? *work->recording : exercise.scenario);
-  const bool all_unsaid = !broken.empty() && std::none_of(broken.begin(), broken.end(), is_told);
+  const bool all_unsaid = !broken.empty() && std::ranges::none_of(broken, is_told);
   return all_unsaid ? "all broken promises are \"unsaid\", so nothing shows the bug" : "";
 }
 
 void judge_answer(const Exercise& exercise, const std::vector<Answer>& answers, const std::string& says,
                   Judgement& judgement) {
-  const auto chosen = std::find_if(answers.begin(), answers.end(),
-                                   [&](const Answer& answer) { return answer.says == says; });
+  const auto chosen = std::ranges::find(answers, says, &Answer::says);
   judgement.solved = false;
   if (says.empty()) {
     judgement.says = "Choose an answer.";
@@ -201,9 +199,8 @@ std::vector<sim::Command::Kind> counted_by_link(const lab::Journal& journal) {
   std::vector<sim::Command::Kind> kinds;
   std::vector<const sim::Command*> one_way;
   for (const auto& entry : journal) {
-    const auto there = std::find_if(one_way.begin(), one_way.end(), [&](const sim::Command* command) {
-      return is_way_back(*command, entry.command);
-    });
+    const auto there = std::ranges::find_if(
+        one_way, [&](const sim::Command* command) { return is_way_back(*command, entry.command); });
     if (there != one_way.end()) {
       one_way.erase(there);
       continue;
@@ -230,9 +227,8 @@ std::string beyond_allowed(const Exercise& exercise, const lab::Journal& journal
   for (const sim::Command::Kind kind : acts) {
     if (exercise.allowed.empty() && !sim::is_operation(kind) && kind != sim::Command::Kind::Decide)
       continue;
-    const auto used = static_cast<std::uint32_t>(std::count(acts.begin(), acts.end(), kind));
-    const auto allowed = std::find_if(exercise.allowed.begin(), exercise.allowed.end(),
-                                      [&](const Allowance& a) { return a.kind == kind; });
+    const auto used = static_cast<std::uint32_t>(std::ranges::count(acts, kind));
+    const auto allowed = std::ranges::find(exercise.allowed, kind, &Allowance::kind);
     const std::string what = "\"" + std::string(lab::action_name(kind)) + "\"";
     if (allowed == exercise.allowed.end()) return what + " is not allowed in this exercise.";
     if (used > allowed->times)
@@ -446,7 +442,7 @@ std::vector<std::string> check(const Exercise& exercise, std::size_t students) {
     for (const std::vector<Answer>* answers : {&own.answers, &own.reasons}) {
       if (answers->empty()) continue;
       const std::vector<bool> right = right_answers(own, *answers);
-      const auto count = std::count(right.begin(), right.end(), true);
+      const auto count = std::ranges::count(right, true);
       if (own.several ? count == 0 : count != 1)
         complain("expected one right answer, got " + std::to_string(count));
     }

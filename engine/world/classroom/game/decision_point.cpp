@@ -74,8 +74,7 @@ std::int64_t as_field(Number number) {
 }
 
 const raft::ProgressView* progress_in(const raft::Status& status, raft::NodeId peer) {
-  const auto found = std::find_if(status.progress.begin(), status.progress.end(),
-                                  [&](const raft::ProgressView& one) { return one.id == peer; });
+  const auto found = std::ranges::find(status.progress, peer, &raft::ProgressView::id);
   return found == status.progress.end() ? nullptr : &*found;
 }
 
@@ -120,7 +119,7 @@ void add_log(DecisionPoint& point, const raft::RawNode& node) {
       const bool is_news = peer.id == message.from && !message.reject && message.index > peer.match;
       if (!peer.is_learner) matches.push_back(is_news ? std::min(message.index, last) : peer.match);
     }
-    std::sort(matches.begin(), matches.end(), std::greater<>());
+    std::ranges::sort(matches, std::greater<>());
     if (!matches.empty()) point.on_majority = matches[matches.size() / 2];
     end = std::min(last, std::max(message.index, point.on_majority) + 2);
   }
@@ -162,8 +161,7 @@ bool follows_from_figure_2(const DecisionPoint& point, const Handling& handling)
 }  // namespace
 
 const raft::Decision* Handling::by(Rule rule) const {
-  const auto found = std::find_if(decisions.begin(), decisions.end(),
-                                  [&](const raft::Decision& one) { return one.rule == rule; });
+  const auto found = std::ranges::find(decisions, rule, &raft::Decision::rule);
   return found == decisions.end() ? nullptr : &*found;
 }
 
@@ -218,7 +216,7 @@ bool applies(const DecisionPoint& point, const Prompt& prompt, const sim::Choice
 }
 
 bool is_complete(const DecisionPoint& point, const sim::Choice& choice) {
-  return std::none_of(point.prompts.begin(), point.prompts.end(), [&](const Prompt& prompt) {
+  return std::ranges::none_of(point.prompts, [&](const Prompt& prompt) {
     return applies(point, prompt, choice) && choice.*prompt.field == sim::Choice::kOpen;
   });
 }

@@ -104,7 +104,7 @@ EpisodeBuilder::Servers EpisodeBuilder::others() {
   Servers all = world().members();
   std::erase(all, player_);
   base::shuffle(all, prng_);
-  if (const auto leader = std::find(all.begin(), all.end(), world().leader()); leader != all.end())
+  if (const auto leader = std::ranges::find(all, world().leader()); leader != all.end())
     std::iter_swap(all.begin(), leader);
   return all;
 }
@@ -121,13 +121,12 @@ void EpisodeBuilder::settle(bool player_leads) {
     if (leader == raft::kNone) return;
     // Only an entry of its own term removes the followers' surplus, and commits what is left.
     const raft::Status own = world().member(leader).status();
-    const bool has_surplus = std::any_of(all.begin(), all.end(),
-                                         [&](Server one) { return last_of(one).second > own.last_index; });
+    const bool has_surplus =
+        std::ranges::any_of(all, [&](Server one) { return last_of(one).second > own.last_index; });
     if (own.last_term != own.hard_state.term &&
         (has_surplus || own.last_index.is_zero() || own.hard_state.commit < own.last_index))
       write(leader, 1);
-    for (int waited = 0; waited < 20 && std::any_of(all.begin(), all.end(), is_behind); ++waited)
-      wait_ms(19);
+    for (int waited = 0; waited < 20 && std::ranges::any_of(all, is_behind); ++waited) wait_ms(19);
     wait_ms(77);
   };
   connect(all);
@@ -136,7 +135,7 @@ void EpisodeBuilder::settle(bool player_leads) {
     Servers candidates = others();
     candidates.insert(player_leads ? candidates.begin() : candidates.end(), player_);
     const auto is_older = [&](Server a, Server b) { return last_of(a) < last_of(b); };
-    const Server newest = *std::max_element(candidates.begin(), candidates.end(), is_older);
+    const Server newest = *std::ranges::max_element(candidates, is_older);
     std::erase(candidates, newest);
     elect(newest, candidates);
   }

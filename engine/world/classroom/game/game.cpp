@@ -42,7 +42,7 @@ std::vector<const MissedRule*> missed_rules(const std::vector<PlayedPoint>& deci
     if (mistake == nullptr) continue;
     const MissedRule* rule = &missed_in(played.choice == sim::Choice{} ? main_prompt(played.point).situation
                                                                        : mistake->situation);
-    if (std::find(missed.begin(), missed.end(), rule) == missed.end()) missed.push_back(rule);
+    if (!std::ranges::contains(missed, rule)) missed.push_back(rule);
   }
   return missed;
 }
@@ -52,10 +52,8 @@ Judgement judge_game(const Exercise& level, const lab::Scenario& recording) {
   std::vector<PlayedPoint> played;
   judgement.refused = replay_game(level, recording, played);
   if (!judgement.refused.empty()) return judgement;
-  judgement.reached =
-      static_cast<std::size_t>(std::count_if(played.begin(), played.end(), [](const PlayedPoint& one) {
-        return first_mistake(one.point, one.choice) == nullptr;
-      }));
+  judgement.reached = static_cast<std::size_t>(std::ranges::count_if(
+      played, [](const PlayedPoint& one) { return first_mistake(one.point, one.choice) == nullptr; }));
   judgement.solved = judgement.reached == level.decisions.size();
   judgement.says = base::text(judgement.reached, " of ", level.decisions.size(), " decisions were right.");
   if (played.size() < level.decisions.size()) judgement.says += " The game is not finished.";

@@ -24,8 +24,8 @@ std::vector<DecisionPoint> decisions_in(const Game& game, DecisionKinds kinds) {
   for (; run.has_due(game.scenario.duration_us, {}); run.step()) {
     std::optional<DecisionPoint> point = decision_point_of(run.world(), game.player);
     if (!point || (kinds & only(point->kind)) == 0) continue;
-    if (std::none_of(decisions.begin(), decisions.end(),
-                     [&](const DecisionPoint& earlier) { return repeats(*point, earlier); }))
+    if (std::ranges::none_of(decisions,
+                             [&](const DecisionPoint& earlier) { return repeats(*point, earlier); }))
       decisions.push_back(std::move(*point));
   }
   return decisions;
@@ -42,7 +42,7 @@ std::vector<DecisionPoint> chosen_decisions(std::vector<DecisionPoint> all, Deci
     return static_cast<std::size_t>(main_prompt(point).situation);
   };
   const auto take = [&](const auto& fits) {
-    const auto found = std::find_if(all.begin(), all.end(), fits);
+    const auto found = std::ranges::find_if(all, fits);
     if (found == all.end() || chosen.size() == kDecisionsOfALevel) return false;
     ++seen.at(situation_of(*found));
     chosen.push_back(std::move(*found));
@@ -51,8 +51,7 @@ std::vector<DecisionPoint> chosen_decisions(std::vector<DecisionPoint> all, Deci
   };
   for (const Shortcut& shortcut : shortcuts()) {
     const auto errs = [&](const DecisionPoint& point) { return shortcut.errs_in(point); };
-    if ((shortcut.about & kinds) != 0 && std::none_of(chosen.begin(), chosen.end(), errs) && !take(errs))
-      return {};
+    if ((shortcut.about & kinds) != 0 && std::ranges::none_of(chosen, errs) && !take(errs)) return {};
   }
   for (std::size_t times = 0; times < kDecisionsOfALevel;) {
     if (!take([&](const DecisionPoint& point) { return seen.at(situation_of(point)) <= times; })) ++times;
@@ -63,8 +62,7 @@ std::vector<DecisionPoint> chosen_decisions(std::vector<DecisionPoint> all, Deci
 }  // namespace
 
 const Level& level_named(std::string_view name) {
-  const auto found = std::find_if(levels().begin(), levels().end(),
-                                  [&](const Level& level) { return level.name == name; });
+  const auto found = std::ranges::find(levels(), name, &Level::name);
   CHECK(found != levels().end(), "no level is called ", name);
   return *found;
 }
@@ -95,8 +93,7 @@ Game game_of(const Level& level, std::uint64_t seed) {
     const std::vector<DecisionPoint> chosen = chosen_decisions(game.decisions, level.asks, prng);
     if (chosen.size() < kDecisionsOfALevel) continue;
     std::erase_if(game.decisions, [&](const DecisionPoint& point) {
-      return std::none_of(chosen.begin(), chosen.end(),
-                          [&](const DecisionPoint& one) { return one.id == point.id; });
+      return !std::ranges::contains(chosen, point.id, &DecisionPoint::id);
     });
     lab::Scenario& scenario = game.scenario;
     scenario.duration_us = game.decisions.back().arrives_us + kAfterwardsUs;

@@ -73,7 +73,7 @@ class Safeguards {
 
   template <class Test>
   std::size_t count(const Test& test) const {
-    return static_cast<std::size_t>(std::count_if(voters_.begin(), voters_.end(), test));
+    return static_cast<std::size_t>(std::ranges::count_if(voters_, test));
   }
 
   // True for the newest leader, and for a server whose log a majority would vote for (§5.4.1).

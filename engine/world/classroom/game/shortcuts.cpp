@@ -10,7 +10,7 @@ namespace raftarium::classroom {
 namespace {
 
 bool is_in(const DecisionPoint& point, Situation situation) {
-  return std::any_of(point.prompts.begin(), point.prompts.end(), [&](const Prompt& prompt) {
+  return std::ranges::any_of(point.prompts, [&](const Prompt& prompt) {
     return prompt.situation == situation && applies(point, prompt, point.right);
   });
 }

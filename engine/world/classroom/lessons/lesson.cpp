@@ -183,9 +183,9 @@ std::string name_of_lesson(std::string_view file) {
 void divide_introduction(Lesson& lesson) {
   if (lesson.text.empty()) return;
   const Paragraph& first = lesson.text.front();
-  const bool is_plain = !first.item && first.columns == 0 &&
-                        std::all_of(first.phrases.begin(), first.phrases.end(),
-                                    [](const Phrase& one) { return one.url.empty(); });
+  const bool is_plain =
+      !first.item && first.columns == 0 &&
+      std::ranges::all_of(first.phrases, [](const Phrase& one) { return one.url.empty(); });
   std::vector<Paragraph>& card = lesson.steps.front().text;
   card.insert(card.begin(), lesson.text.begin() + (is_plain ? 1 : 0), lesson.text.end());
   lesson.text.resize(1);

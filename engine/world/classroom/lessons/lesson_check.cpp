@@ -92,9 +92,8 @@ class Follower {
         fail("its stop does not come before the goal: " + step_->stops[run.stops.size()].when.text());
     }
     if (step_->answers.empty()) return true;
-    const auto right = std::count_if(step_->answers.begin(), step_->answers.end(), [&](const auto& answer) {
-      return answer.holds.holds(timeline_->world());
-    });
+    const auto right = std::ranges::count_if(
+        step_->answers, [&](const auto& answer) { return answer.holds.holds(timeline_->world()); });
     if (right != 1) fail("expected one right answer, got " + std::to_string(right));
     return true;
   }

@@ -241,8 +241,8 @@ class SourceRewriter {
   }
 
   bool skip_markup() {
-    const auto markup = std::find_if(kSkippedMarkup.begin(), kSkippedMarkup.end(),
-                                     [&](const SkippedMarkup& one) { return is_at(one.opens); });
+    const auto markup =
+        std::ranges::find_if(kSkippedMarkup, [&](const SkippedMarkup& one) { return is_at(one.opens); });
     if (markup == kSkippedMarkup.end() || is_at("{..") || is_at("{ ..")) return false;
     std::size_t end = find(markup->closes, at_ + markup->opens.size());
     if (end == kNotInSource || (!markup->spans_lines && end > find("\n", at_))) {

@@ -41,13 +41,10 @@ char32_t entity_code(std::string_view entity) {
 // Each step's block needs one of these fields.
 bool resembles_step(std::string_view json) {
   constexpr std::array kFields{"button", "ask", "try", "compare"};
-  return std::any_of(kFields.begin(), kFields.end(),
-                     [&](const char* name) { return json::has_field(json, name); });
+  return std::ranges::any_of(kFields, [&](const char* name) { return json::has_field(json, name); });
 }
 // The block of a chapter's answer. Other JSON may have "steps" too, but these do not "say" anything.
-bool resembles_run(std::string_view json) {
-  return json::has_field(json, "steps") && json.find("say") != json.npos;
-}
+bool resembles_run(std::string_view json) { return json::has_field(json, "steps") && json.contains("say"); }
 bool resembles_block(std::string_view json) {
   return resembles_step(json) || json::has_field(json, "until") || json::has_field(json, "raftarium");
 }
@@ -80,7 +77,7 @@ std::vector<Phrase> with_bare_urls_linked(const std::vector<Phrase>& phrases) {
     const bool is_plain = phrase.url.empty() && phrase.face != Phrase::Face::Code;
     for (std::size_t at = 0; is_plain && (at = rest.find("http", at)) != rest.npos;) {
       std::string_view url = rest.substr(at, rest.find(' ', at) - at);
-      url = base::trimmed(url, url.find('(') == url.npos ? ".,;:!?\"')]" : ".,;:!?\"'");
+      url = base::trimmed(url, !url.contains('(') ? ".,;:!?\"')]" : ".,;:!?\"'");
       if (std::string target = clickable_url(url); !target.empty()) {
         if (at > 0) linked.push_back({std::string(rest.substr(0, at)), phrase.face});
         linked.push_back({std::string(url), phrase.face, std::move(target)});
@@ -244,11 +241,9 @@ class LessonBuilder {
 
   void html_tag(const std::string& tag) {
     const std::string name = first_word_of(tag);
-    const auto is_among = [&](std::string_view names) {
-      return names.find(' ' + name + ' ') != names.npos;
-    };
+    const auto is_among = [&](std::string_view names) { return names.contains(' ' + name + ' '); };
     const bool opens = !tag.starts_with("</");
-    if (name.size() == 1 && tag.find(' ') != tag.npos && tag.find_first_of("=/") == tag.npos) {
+    if (name.size() == 1 && tag.contains(' ') && tag.find_first_of("=/") == tag.npos) {
       add(tag);  // "a<b and c>d" compares
     } else if (is_among(" b strong i em u mark ")) {
       strong_ += opens ? 1 : -1;

@@ -36,15 +36,12 @@ lab::Resumable<Board> Board::set_up(const lab::Puzzle& puzzle, const lab::Scenar
   co_return std::move(board);
 }
 
-bool Board::is_in_force(const lab::Move& fault) const {
-  return std::find(faults_.begin(), faults_.end(), fault) != faults_.end();
-}
+bool Board::is_in_force(const lab::Move& fault) const { return std::ranges::contains(faults_, fault); }
 
 bool Board::is_isolated(raft::NodeId id) const {
   if (puzzle_->is_open()) return is_in_force({Action::Isolate, id});
   const std::vector<raft::NodeId> all = world().members();
-  return std::all_of(all.begin(), all.end(),
-                     [&](raft::NodeId other) { return other == id || is_cut(id, other); });
+  return std::ranges::all_of(all, [&](raft::NodeId other) { return other == id || is_cut(id, other); });
 }
 
 bool Board::leads(raft::NodeId id) const {
@@ -67,9 +64,9 @@ const char* Board::obstacle_to(const lab::Move& move) const {
   if (action == Action::Restart) return unless(!runs(id), "is running");
   if (!runs(id)) return "is down";
   if (action == Action::Put)
-    return unless(leads(id) || (!is_open && std::none_of(all.begin(), all.end(),
-                                                         [&](raft::NodeId one) { return leads(one); })),
-                  "is not a leader");
+    return unless(
+        leads(id) || (!is_open && std::ranges::none_of(all, [&](raft::NodeId one) { return leads(one); })),
+        "is not a leader");
   if (action == Action::Timeout) return unless(!leads(id), "is a leader");
   if (action == Action::Heal) return unless(!commands_of(move).empty(), "is not cut off");
   return unless(action == Action::Crash || !is_isolated(id), "is cut off already");
@@ -81,11 +78,9 @@ lab::Moves Board::possible_moves() const {
   for (const lab::MoveKind& kind : lab::kMoveKinds) {
     const auto allows = [&](const lab::Allowance& one) {
       const auto is_of_kind = [&](const lab::Move& made) { return made.action == kind.action; };
-      return one.kind == kind.action &&
-             std::cmp_less(std::count_if(moves_.begin(), moves_.end(), is_of_kind), one.times);
+      return one.kind == kind.action && std::cmp_less(std::ranges::count_if(moves_, is_of_kind), one.times);
     };
-    if (!puzzle_->is_open() && std::none_of(puzzle_->allowed.begin(), puzzle_->allowed.end(), allows))
-      continue;
+    if (!puzzle_->is_open() && std::ranges::none_of(puzzle_->allowed, allows)) continue;
     for (const raft::NodeId id : world().members()) {
       for (const raft::NodeId to :
            kind.action == Action::Drop ? world().members() : std::vector{raft::kNone}) {

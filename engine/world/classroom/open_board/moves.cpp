@@ -24,10 +24,7 @@ std::vector<std::string> MoveKind::spellings() const {
   return all;
 }
 
-const MoveKind& Move::kind() const {
-  return *std::find_if(kMoveKinds.begin(), kMoveKinds.end(),
-                       [&](const MoveKind& one) { return one.action == action; });
-}
+const MoveKind& Move::kind() const { return *std::ranges::find(kMoveKinds, action, &MoveKind::action); }
 
 std::string Move::label(const sim::Names& names) const {
   return base::text(kind().words, ' ', names.of(server), to == raft::kNone ? "" : "→" + names.of(to));
@@ -54,7 +51,7 @@ std::optional<Move> parse_move(std::string_view text, const sim::Names& names) {
     std::string verb;
     for (std::size_t i = 0; i < first_server; ++i) verb += (i == 0 ? "" : " ") + words[i];
     const std::vector<std::string> verbs = kind.spellings();
-    if (std::find(verbs.begin(), verbs.end(), in_lower_case(verb)) == verbs.end()) continue;
+    if (!std::ranges::contains(verbs, in_lower_case(verb))) continue;
     const Move move{kind.action, servers.find(words[first_server]),
                     has_two ? servers.find(words.back()) : raft::kNone};
     if (move.server != raft::kNone && has_two == (move.to != raft::kNone)) return move;
@@ -68,7 +65,7 @@ std::optional<Moves> moves_in_link(std::string_view text, std::string* bad_move)
     std::string one(text.substr(0, text.find('-')));
     if (bad_move != nullptr) *bad_move = one;
     text.remove_prefix(std::min(one.size() + 1, text.size()));
-    std::replace(one.begin(), one.end(), '.', ' ');
+    std::ranges::replace(one, '.', ' ');
     const std::optional<Move> move = parse_move(one);
     if (!move) return std::nullopt;
     moves.push_back(*move);

@@ -91,8 +91,7 @@ std::string in_short(const sim::Request& write) { return write.key() + "=" + wri
 }  // namespace
 
 const Prospect* Outlook::threat() const {
-  const auto found =
-      std::find_if(servers.begin(), servers.end(), [](const Prospect& one) { return one.is_threat(); });
+  const auto found = std::ranges::find_if(servers, &Prospect::is_threat);
   return found == servers.end() ? nullptr : &*found;
 }
 
@@ -106,7 +105,7 @@ Outlook outlook_of(const sim::World& world) {
     Prospect& one = outlook.servers.emplace_back(Prospect{id});
     const member::Member& member = world.member(id);
     one.is_down = !member.running();
-    one.is_isolated = needed > 1 && std::all_of(all.begin(), all.end(), [&](raft::NodeId other) {
+    one.is_isolated = needed > 1 && std::ranges::all_of(all, [&](raft::NodeId other) {
                         return other == id || world.network().link(id, other).cut;
                       });
     one.loses_log = one.is_down && end_of_log(world, id).index < member.storage().last_index();
@@ -122,9 +121,8 @@ Outlook outlook_of(const sim::World& world) {
     }
     one.lacks_voters = votes_now < needed;
     one.could_win = all.size() - one.refusing.size() >= needed;
-    const auto lacking = std::find_if(writes.begin(), writes.end(), [&](const sim::Request* write) {
-      return !has_write(world, id, *write);
-    });
+    const auto lacking = std::ranges::find_if(
+        writes, [&](const sim::Request* write) { return !has_write(world, id, *write); });
     one.lacks_confirmed = lacking != writes.end();
     one.lacks = one.lacks_confirmed ? in_short(**lacking) : first_committed_without(world, id);
     if (one.lacks_confirmed && outlook.threat() == &one) outlook.at_stake = (*lacking)->effect_index();
@@ -135,7 +133,7 @@ Outlook outlook_of(const sim::World& world) {
 const sim::Request* lost_write(const sim::World& world) {
   const std::vector<raft::NodeId> all = world.members();
   for (const sim::Request* write : confirmed_writes(world)) {
-    if (std::none_of(all.begin(), all.end(), [&](raft::NodeId id) { return has_write(world, id, *write); }))
+    if (std::ranges::none_of(all, [&](raft::NodeId id) { return has_write(world, id, *write); }))
       return write;
   }
   return nullptr;

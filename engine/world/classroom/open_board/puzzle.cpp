@@ -66,7 +66,7 @@ bool search_from(const Board& board, EventBudget& budget,
   if (!status) return false;
   const lab::Moves moves = board.possible_moves();
   if (moves.empty()) return visit(board.moves(), board.has_won());
-  return std::all_of(moves.begin(), moves.end(), [&](const lab::Move& move) {
+  return std::ranges::all_of(moves, [&](const lab::Move& move) {
     Board next = board;
     next.make(move);
     budget.spend(kEventsPerCopy + next.events() - board.events());
@@ -157,9 +157,8 @@ std::vector<std::string> captions_of_move(const Attack& attack, std::size_t move
 
 // The first of `captions` that `others` lacks, or empty.
 std::string first_new(const std::vector<std::string>& captions, const std::vector<std::string>& others) {
-  const auto found = std::find_if(captions.begin(), captions.end(), [&](const std::string& one) {
-    return std::find(others.begin(), others.end(), one) == others.end();
-  });
+  const auto found = std::ranges::find_if(
+      captions, [&](const std::string& one) { return !std::ranges::contains(others, one); });
   return found == captions.end() ? "" : *found;
 }
 
@@ -229,7 +228,7 @@ lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& ans
   for (const lab::Move& move : moves) {
     if (puzzle.is_open() && (board.has_won() || board.is_too_long())) break;
     const lab::Moves possible = board.possible_moves();
-    if (!puzzle.is_open() && std::find(possible.begin(), possible.end(), move) == possible.end())
+    if (!puzzle.is_open() && !std::ranges::contains(possible, move))
       co_return base::Error{base::text("move ", board.moves().size() + 1, ": expected ",
                                        board.has_won()    ? "no more, because the goal is reached"
                                        : possible.empty() ? "no more"
@@ -260,8 +259,8 @@ lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& ans
   if (attack.is_too_long)
     attack.failure = "The run was stopped after " + base::grouped(lab::kMaxAnswerWorldSteps) + " events.";
   if (attack.wins || attack.is_too_long || !attack.next.empty()) co_return std::move(attack);
-  const auto advice = std::find_if(puzzle.advice.begin(), puzzle.advice.end(),
-                                   [&](const lab::Advice& one) { return one.holds.holds(board.world()); });
+  const auto advice = std::ranges::find_if(
+      puzzle.advice, [&](const lab::Advice& one) { return one.holds.holds(board.world()); });
   attack.failure = advice != puzzle.advice.end() ? advice->says : "These moves do not reach the goal.";
   co_return std::move(attack);
 }

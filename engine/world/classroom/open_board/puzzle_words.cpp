@@ -16,8 +16,7 @@ constexpr std::uint64_t kComparedEntries = 50;
 
 // "S1", "S1 and S2", "S1, S2 and S3"
 std::string subjects_of(const sim::World& world, std::vector<lab::StepPoint> points) {
-  std::sort(points.begin(), points.end(),
-            [](const lab::StepPoint& a, const lab::StepPoint& b) { return a.server < b.server; });
+  std::ranges::sort(points, {}, &lab::StepPoint::server);
   std::string names;
   for (std::size_t i = 0; i < points.size(); ++i)
     names += (i == 0 ? "" : i + 1 == points.size() ? " and " : ", ") + world.name(points[i].server);
@@ -70,8 +69,8 @@ ConsequenceTeller::Seen ConsequenceTeller::look_at(const sim::World& world) {
 }
 
 void ConsequenceTeller::add(const char* verb, const std::string& rest, const lab::StepPoint& point) {
-  const auto same = std::find_if(clauses_.begin(), clauses_.end(),
-                                 [&](const Clause& one) { return one.verb == verb && one.rest == rest; });
+  const auto same = std::ranges::find_if(
+      clauses_, [&](const Clause& one) { return one.verb == verb && one.rest == rest; });
   if (same == clauses_.end()) return clauses_.push_back({verb, rest, {point}});
   if (same->points.back().server != point.server) same->points.push_back(point);
 }
@@ -125,7 +124,7 @@ void ConsequenceTeller::tell(const sim::World& world, std::string first,
                                             clause.points.size() == 1 ? "s" : "", clause.rest, '.');
     say(sentence);
     if (clause.verb == "replace" || clause.verb == "delete") erasure = sentence;
-    points.insert(points.end(), clause.points.begin(), clause.points.end());
+    points.append_range(clause.points);
   }
   for (std::size_t i = 0; i < seen_.requests.size(); ++i) {
     const sim::Request& request = world.requests()[i];

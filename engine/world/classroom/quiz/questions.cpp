@@ -67,13 +67,13 @@ std::optional<Question> finished(Question question, const std::string& right,
   question.choices = {right};
   for (const std::string& choice : wrong) {
     const auto& have = question.choices;
-    if (have.size() < kMaxChoices && std::find(have.begin(), have.end(), choice) == have.end()) {
+    if (have.size() < kMaxChoices && !std::ranges::contains(have, choice)) {
       question.choices.push_back(choice);
     }
   }
   if (question.choices.size() < 2) return std::nullopt;
   base::shuffle(question.choices, prng);
-  const auto at = std::find(question.choices.begin(), question.choices.end(), right);
+  const auto at = std::ranges::find(question.choices, right);
   question.right = static_cast<std::size_t>(at - question.choices.begin());
   return question;
 }

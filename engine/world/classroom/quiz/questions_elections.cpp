@@ -139,11 +139,11 @@ std::optional<Question> next_leader(const Asker& asker) {
   for (const raft::NodeId node : running) {
     if (asker.world.member(node).status().last_index == longest) with_longest.push_back(node);
     std::vector<raft::NodeId> nearly = winners;
-    const auto at = std::find(nearly.begin(), nearly.end(), node);
+    const auto at = std::ranges::find(nearly, node);
     if (at != nearly.end()) {
       nearly.erase(at);
     } else {
-      nearly.insert(std::lower_bound(nearly.begin(), nearly.end(), node), node);
+      nearly.insert(std::ranges::lower_bound(nearly, node), node);
     }
     others.push_back(nearly);
   }

@@ -28,8 +28,7 @@ std::optional<raft::EntryId> some_entry(const Asker& asker) {
       const auto term = term_at(asker.world, node, index);
       if (!term) continue;
       auto& into = index > committed ? open : settled;
-      if (std::find(into.begin(), into.end(), raft::EntryId{*term, index}) == into.end())
-        into.push_back({*term, index});
+      if (!std::ranges::contains(into, raft::EntryId{*term, index})) into.push_back({*term, index});
     }
   }
   if (!open.empty() && (settled.empty() || asker.prng.below(4) > 0)) return asker.any(open);
@@ -150,7 +149,7 @@ std::optional<Question> entry_lost(const Asker& asker) {
   while (!harmless.empty() && wrong.size() < 3) {
     const raft::NodeId node = asker.any(harmless);
     wrong.push_back(if_leads(node));
-    harmless.erase(std::find(harmless.begin(), harmless.end(), node));
+    harmless.erase(std::ranges::find(harmless, node));
   }
   return finished(std::move(question), right, wrong, asker.prng);
 }
@@ -270,7 +269,7 @@ std::optional<Question> append_accepted(const Asker& asker) {
 std::optional<Question> commit_with_one(const Asker& asker) {
   const raft::NodeId leader = asker.world.leader();
   std::vector<raft::NodeId> others = asker.running();
-  others.erase(std::remove(others.begin(), others.end(), leader), others.end());
+  std::erase(others, leader);
   if (leader == raft::kNone || others.empty()) return std::nullopt;
   const raft::NodeId other = asker.any(others);
   Trial trial(asker.world);

@@ -277,7 +277,7 @@ bool fails_at_first(const Exercise& own, const SubmittedWork& submitted) {
   if (first.empty()) return !submitted.work.answer.empty();
   if (own.several || own.answers.empty()) return !judge(own, {first, std::nullopt}).solved;
   const auto is_wrong = [&](const std::vector<Answer>& answers, const std::string& says) {
-    return !says.empty() && std::none_of(answers.begin(), answers.end(), [&](const Answer& answer) {
+    return !says.empty() && std::ranges::none_of(answers, [&](const Answer& answer) {
       return answer.says == says && is_right(own, answer);
     });
   };

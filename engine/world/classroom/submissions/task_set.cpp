@@ -68,7 +68,7 @@ std::string link_to_assign(const std::string& name, const Exercise& exercise) {
 
 bool is_task_set(std::string_view text) {
   // If the link also contains a session or a submission, that takes precedence.
-  const bool has_more = text.find("#s=") != text.npos || text.find("#h=") != text.npos;
+  const bool has_more = text.contains("#s=") || text.contains("#h=");
   text = text.substr(0, text.find('#'));
   return text.size() <= kMaxLink && !has_more && text.find_first_of("{\"\n") == text.npos &&
          base::query_value(text, "set").has_value();
@@ -89,9 +89,9 @@ LinkedTasks read_task_set(std::string_view text, const std::vector<std::string>&
   if (turns != "practice" && turns != "points")
     read.wrong = "In this link, expected turns=points or turns=practice, got \"" + shortened(turns) + "\".";
   for (std::string name : names_in_set(text)) {
-    if (std::find(known.begin(), known.end(), name) == known.end()) name = present_name(name);
+    if (!std::ranges::contains(known, name)) name = present_name(name);
     if (name.empty() || read.set.place(name) > 0) continue;
-    if (std::find(known.begin(), known.end(), name) != known.end()) {
+    if (std::ranges::contains(known, name)) {
       if (read.set.names.size() < TaskSet::kMaxTasks) read.set.names.push_back(name);
     } else if (read.wrong.empty()) {
       read.wrong = "This link names \"" + shortened(name) + "\", but there is no such lesson or exercise" +

@@ -25,12 +25,10 @@ struct TaskSet {
 
   // Position of a task, from 1. Returns 0 if it is not in the set.
   std::size_t place(std::string_view name) const {
-    const auto at = std::find(names.begin(), names.end(), name);
+    const auto at = std::ranges::find(names, name);
     return at == names.end() ? 0 : static_cast<std::size_t>(at - names.begin()) + 1;
   }
-  bool is_practice(std::string_view name) const {
-    return std::find(practice.begin(), practice.end(), name) != practice.end();
-  }
+  bool is_practice(std::string_view name) const { return std::ranges::contains(practice, name); }
   // True if the task is in the set, and is not marked as practice.
   bool is_graded(std::string_view name) const { return place(name) > 0 && !is_practice(name); }
   // Appends a task, or removes it if it is in the set. A built-in exercise that has one answer for all students is

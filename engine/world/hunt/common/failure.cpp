@@ -73,7 +73,7 @@ base::Status check_opening(const lab::Scenario& opening, const Target& target) {
 }
 
 bool reads_by_lease(const sim::WorldConfig& cluster) {
-  return cluster.lease_reads || std::any_of(cluster.own.begin(), cluster.own.end(), reads_by_lease);
+  return cluster.lease_reads || std::ranges::any_of(cluster.own, reads_by_lease);
 }
 
 void explain(lab::Scenario& scenario, const Failure& failure, const std::string& how_found) {

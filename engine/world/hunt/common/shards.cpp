@@ -29,19 +29,19 @@ base::Status Shards::add_shards(const Shards& other, const char* job) {
     return base::Error{
         base::text("expected a shard of the same ", job, " (", job_of(*this), "), got ", job_of(other))};
   for (const std::uint64_t shard : other.shards) {
-    if (std::binary_search(shards.begin(), shards.end(), shard))
+    if (std::ranges::binary_search(shards, shard))
       return base::Error{
           base::text("expected each shard once, got shard ", shard, "/", of_shards, " again")};
   }
-  shards.insert(shards.end(), other.shards.begin(), other.shards.end());
-  std::sort(shards.begin(), shards.end());
+  shards.append_range(other.shards);
+  std::ranges::sort(shards);
   return {};
 }
 
 std::vector<std::uint64_t> Shards::missing_shards() const {
   std::vector<std::uint64_t> missing;
   for (std::uint64_t shard = 1; shard <= of_shards; ++shard) {
-    if (!std::binary_search(shards.begin(), shards.end(), shard)) missing.push_back(shard);
+    if (!std::ranges::binary_search(shards, shard)) missing.push_back(shard);
   }
   return missing;
 }

@@ -87,7 +87,7 @@ class ClusterSpace::Expansion {
 
   bool begin(Budget budget) {
     if (left_of(state_, budget) == 0) return false;
-    next_.assign(state_.begin(), state_.end());
+    next_.assign_range(state_);
     next_[kBudgetsAt] -= unit_of(budget);
     return true;
   }
@@ -298,7 +298,7 @@ std::vector<Transition> ClusterSpace::transitions_of(const std::vector<Move>& mo
     expand(state, all);
     std::size_t chosen = 0;
     while (all[chosen].move != move) ++chosen;
-    state.assign(all.state(all[chosen]).begin(), all.state(all[chosen]).end());
+    state.assign_range(all.state(all[chosen]));
   }
   return transitions;
 }

@@ -46,7 +46,7 @@ std::vector<lab::StoryLine> story_of(const Explored& explored) {
     }
   });
   std::vector<lab::StoryLine> story = opening.lines();
-  story.insert(story.end(), moves.begin(), moves.end());
+  story.append_range(moves);
   return story;
 }
 

@@ -100,7 +100,7 @@ bool Past::is_durable(const MemberState& before, const MemberState& leader,
 }
 
 bool Past::lacks_committed(const MemberState& leader) const {
-  return std::any_of(committed_.begin(), committed_.end(), [&](const auto& item) {
+  return std::ranges::any_of(committed_, [&](const auto& item) {
     const auto& [index, committed] = item;
     if (!sim::must_have_entry(leader.term, committed.in_term) || index < leader.first) return false;
     const Mark* own = leader.entry(index);

@@ -147,7 +147,7 @@ class BreadthFirst {
         waiting_.back().ends.size() == kStatesInAPiece)
       waiting_.push_back({number, depth});
     Piece& piece = waiting_.back();
-    piece.words.insert(piece.words.end(), state.begin(), state.end());
+    piece.words.append_range(state);
     piece.ends.push_back(static_cast<std::uint32_t>(piece.words.size()));
     if (piece.ends.size() < kStatesInAPiece) return;
     piece.words.shrink_to_fit();
@@ -157,7 +157,7 @@ class BreadthFirst {
   void found(std::uint32_t number) {
     result_.end = Searched::End::Found;
     for (; number != 0; number = origins_[number].parent) result_.moves.push_back(origins_[number].move);
-    std::reverse(result_.moves.begin(), result_.moves.end());
+    std::ranges::reverse(result_.moves);
   }
 
   Space& space_;

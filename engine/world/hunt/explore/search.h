@@ -25,7 +25,7 @@ class Successors {
   void add(Move move, State state, std::uint64_t hash) {
     all_.push_back(
         {hash, move, static_cast<std::uint32_t>(words_.size()), static_cast<std::uint32_t>(state.size())});
-    words_.insert(words_.end(), state.begin(), state.end());
+    words_.append_range(state);
   }
   std::size_t size() const { return all_.size(); }
   const One& operator[](std::size_t at) const { return all_[at]; }

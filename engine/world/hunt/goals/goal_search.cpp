@@ -156,7 +156,7 @@ class GoalSearch {
   std::vector<lab::NamedMoment> moments_of(const Find& find) const {
     constexpr std::size_t kMaxSaid = 400;
     lab::Scenario whole = opening_;
-    whole.actions.insert(whole.actions.end(), find.actions.begin(), find.actions.end());
+    whole.actions.append_range(find.actions);
     const lab::Journal journal = lab::journal_of(whole);
     lab::Run run(std::make_shared<const lab::Scenario>(whole));
     std::vector<lab::NamedMoment> moments;

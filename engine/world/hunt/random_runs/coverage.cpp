@@ -46,8 +46,7 @@ std::vector<std::string> Coverage::missing() const {
   };
   for (std::size_t i = 0; i < sim::kFaultCount; ++i) {
     const auto fault = static_cast<sim::Fault>(i);
-    if (std::find(kNotOfRandomRuns.begin(), kNotOfRandomRuns.end(), fault) == kNotOfRandomRuns.end())
-      expect(faults, sim::describe(fault));
+    if (!std::ranges::contains(kNotOfRandomRuns, fault)) expect(faults, sim::describe(fault));
   }
   for (const Type type : kTravelling) expect(messages, raft::describe(type));
   for (const char* role : kRoleNames) expect(roles, role);

@@ -234,8 +234,7 @@ bool change_jointly(FaultInjector& s) {
     if (s.one_in(2)) command.changes.push_back(change_of(s, node));
   }
   // In the order in which a scenario's file has them.
-  std::stable_sort(command.changes.begin(), command.changes.end(),
-                   [](const sim::Change& a, const sim::Change& b) { return a.kind < b.kind; });
+  std::ranges::stable_sort(command.changes, {}, &sim::Change::kind);
   command.transition = static_cast<raft::ConfChangeTransition>(s.below(3));
   if (command.transition != raft::ConfChangeTransition::JointExplicit) return s.act(command);
   return s.act(command, {.kind = Act::LeaveJoint});

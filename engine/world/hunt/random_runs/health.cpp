@@ -72,11 +72,11 @@ Nodes healthy_core(const sim::World& world, const raft::ConfState& configuration
         return is_healthy(world.network().link(node, other), slack) &&
                is_healthy(world.network().link(other, node), slack);
       };
-      if (node != first && std::all_of(group.begin(), group.end(), reaches)) group.push_back(node);
+      if (node != first && std::ranges::all_of(group, reaches)) group.push_back(node);
     }
     if (group.size() > largest.size()) largest = std::move(group);
   }
-  std::sort(largest.begin(), largest.end());
+  std::ranges::sort(largest);
   return largest;
 }
 
@@ -86,7 +86,7 @@ bool is_harmless(const sim::World& world, NodeId outsider, const Nodes& core,
   const auto is_blocked = [&](NodeId from, NodeId to) {
     return world.network().link(from, to).cut || world.network().link(from, to).clogged;
   };
-  const auto for_core = [&](const auto& holds) { return std::all_of(core.begin(), core.end(), holds); };
+  const auto for_core = [&](const auto& holds) { return std::ranges::all_of(core, holds); };
   if (!is_running(world, outsider) || for_core([&](NodeId to) { return is_blocked(outsider, to); }))
     return true;
   // From here on the core hears it. It must not hear the leader, or its answer could carry a later term.
@@ -178,7 +178,7 @@ bool may_be_replaced(const sim::World& world, NodeId node) {
     const raft::ConfState known = world.member(other).node().conf_state();
     if (known.has(node) && known.has(other)) return false;
   }
-  return std::none_of(world.flights().begin(), world.flights().end(), [&](const auto& item) {
+  return std::ranges::none_of(world.flights(), [&](const auto& item) {
     const raft::Message& message = item.second.message;
     return message.to == node && message.type == raft::MessageType::MsgVote;
   });
@@ -197,14 +197,14 @@ ProgressJudge::ProgressJudge(const sim::World& earlier, Nodes blank)
     if (leads && !contains(core_, node) && !is_harmless(earlier, node, core_, configuration_, false))
       outsider_led_ = true;
   }
-  all_followed_ = leader_ != raft::kNone && std::all_of(core_.begin(), core_.end(), [&](NodeId node) {
+  all_followed_ = leader_ != raft::kNone && std::ranges::all_of(core_, [&](NodeId node) {
                     return earlier.member(node).node().leader() == leader_;
                   });
 }
 
 // A configuration is in force only for members that know that it is committed. The others may need outsiders.
 bool ProgressJudge::can_elect(const sim::World& later) const {
-  return std::all_of(core_.begin(), core_.end(), [&](NodeId node) {
+  return std::ranges::all_of(core_, [&](NodeId node) {
     // This member may count on a voter's predecessor.
     const auto counts = [&](NodeId voter) {
       return contains(core_, voter) && !contains(blank_, voter) &&
@@ -224,7 +224,7 @@ bool ProgressJudge::is_election_held_back(const sim::World& later) const {
     const raft::Status status = later.member(node).status();
     return std::pair(status.last_term, status.last_index);
   };
-  return std::any_of(core_.begin(), core_.end(), [&](NodeId node) {
+  return std::ranges::any_of(core_, [&](NodeId node) {
     const raft::Term before = before_[static_cast<std::size_t>(node.value() - 1)].hard_state.term;
     const auto would_grant = [&](NodeId voter) {
       return contains(core_, voter) && log_of(voter) <= log_of(node);
@@ -241,7 +241,7 @@ bool ProgressJudge::applies(const sim::World& later) const {
     return false;
   const auto counts = [&](NodeId node) { return contains(core_, node) && !contains(blank_, node); };
   const Nodes all = later.members();
-  return sim::is_quorum(configuration_, counts) && std::all_of(all.begin(), all.end(), [&](NodeId node) {
+  return sim::is_quorum(configuration_, counts) && std::ranges::all_of(all, [&](NodeId node) {
            return contains(core_, node) || is_harmless(later, node, core_, configuration_, all_followed_);
          });
 }
@@ -280,7 +280,7 @@ std::optional<Failure> ProgressJudge::judge(const sim::World& later, std::uint64
   const auto moved = [&](NodeId node) { return has_moved(later, node); };
   // Entries of earlier terms commit only together with one of this term (§5.4.2).
   const bool awaits_write = !later.config().no_op_entry && before.last_term != before.hard_state.term;
-  if (now.commit() >= before.last_index || awaits_write || std::any_of(core_.begin(), core_.end(), moved))
+  if (now.commit() >= before.last_index || awaits_write || std::ranges::any_of(core_, moved))
     return std::nullopt;
   return no_progress(
       later, Reason::Kind::NoCommit,
@@ -294,8 +294,8 @@ bool ProgressJudge::has_moved(const sim::World& later, NodeId node) const {
   const auto at = static_cast<std::size_t>(node.value() - 1);
   const raft::Status now = later.member(node).status();
   const auto next_in = [&](const raft::Status& leader) {
-    const auto peer = std::find_if(leader.progress.begin(), leader.progress.end(),
-                                   [&](const auto& one) { return one.id == node; });
+    const auto peer =
+        std::ranges::find_if(leader.progress, [&](const auto& one) { return one.id == node; });
     return peer == leader.progress.end() ? raft::Index() : peer->next;
   };
   const bool backs_up = !later.config().uses(raft::DialectOption::FastBacktracking) &&

@@ -64,7 +64,7 @@ bool FaultInjector::act(const sim::Command& command, const sim::Command& undo) {
 void FaultInjector::act_later(const sim::Command& command) {
   if (postponed_ == nullptr) {
     later_.emplace(target_.now_us() / kMillisecond * kMillisecond + about(lasts_us_), command);
-  } else if (std::find(postponed_->begin(), postponed_->end(), command) == postponed_->end()) {
+  } else if (!std::ranges::contains(*postponed_, command)) {
     postponed_->push_back(command);
   }
 }

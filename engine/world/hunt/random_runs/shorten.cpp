@@ -106,8 +106,7 @@ class Shortener {
     const std::vector<std::uint32_t>& effective = tried.effective;
     std::vector<lab::Action> kept;
     for (std::size_t i = 0; i < candidate.actions.size(); ++i) {
-      const bool counts =
-          i < first() || std::find(effective.begin(), effective.end(), i + 1) != effective.end();
+      const bool counts = i < first() || std::ranges::contains(effective, i + 1);
       if (counts) kept.push_back(std::move(candidate.actions[i]));
     }
     candidate.actions = std::move(kept);

@@ -20,8 +20,7 @@ constexpr std::size_t kMaxText = 4096;
 
 // Returns true if the reason is new.
 bool add_finding(std::vector<Finding>& findings, const Finding& found) {
-  const auto known = std::find_if(findings.begin(), findings.end(),
-                                  [&](const Finding& finding) { return finding.reason == found.reason; });
+  const auto known = std::ranges::find(findings, found.reason, &Finding::reason);
   const bool is_new = known == findings.end();
   if (is_new) {
     findings.push_back(found);
@@ -30,8 +29,7 @@ bool add_finding(std::vector<Finding>& findings, const Finding& found) {
     if (found.seed < known->seed) *known = found;
     known->random_runs = random_runs;
   }
-  std::sort(findings.begin(), findings.end(),
-            [](const Finding& a, const Finding& b) { return a.seed < b.seed; });
+  std::ranges::sort(findings, {}, &Finding::seed);
   return is_new;
 }
 

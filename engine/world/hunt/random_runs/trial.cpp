@@ -30,7 +30,7 @@ void Trial::run_before(sim::TimeUs time_us, Stop stop) {
     if (now.events().empty()) continue;
     look();
     if (is_over()) return;
-    if (stop && std::any_of(now.events().begin(), now.events().end(), stop)) time_us = now.now_us() + 1;
+    if (stop && std::ranges::any_of(now.events(), stop)) time_us = now.now_us() + 1;
   }
   if (!is_over()) run_.advance_to(time_us);
 }
@@ -113,9 +113,8 @@ void Trial::note_full_network() {
   if (now.config().max_messages_in_flight < kUsualLimit) return;
   if (now.now_us() < last_fault_us_ + kUsualTimeouts * timeout_us_ || std::exchange(was_full_, true))
     return;
-  const auto waiting = std::count_if(now.flights().begin(), now.flights().end(), [&](const auto& item) {
-    return item.second.deliver_us < now.now_us();
-  });
+  const auto waiting = std::ranges::count_if(
+      now.flights(), [&](const auto& item) { return item.second.deliver_us < now.now_us(); });
   if (waiting > kUsualLimit / 10) return;
   const auto is_full = lab::Predicate::parse("faults(network_full) > 0");
   fail({{Reason::Kind::Flood},

@@ -48,7 +48,7 @@ struct WorstHazard {
 template <class Test>
 bool holds_for_majority(const Survey& survey, const Test& test) {
   const std::vector<Server>& all = survey.servers();
-  return 2 * static_cast<std::size_t>(std::count_if(all.begin(), all.end(), test)) > all.size();
+  return 2 * static_cast<std::size_t>(std::ranges::count_if(all, test)) > all.size();
 }
 
 void note_logs(const Survey& survey, Server one, WorstHazard& seen) {
@@ -161,8 +161,8 @@ bool Survey::holds(raft::Condition condition, bool standard, const raft::Ruling:
 }
 
 std::size_t Survey::possible_votes(Server candidate) const {
-  return static_cast<std::size_t>(std::count_if(
-      servers_.begin(), servers_.end(), [&](Server voter) { return finds_up_to_date(voter, candidate); }));
+  return static_cast<std::size_t>(
+      std::ranges::count_if(servers_, [&](Server voter) { return finds_up_to_date(voter, candidate); }));
 }
 
 Hazards hazards_of(const Script& script) {

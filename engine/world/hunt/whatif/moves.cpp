@@ -20,9 +20,9 @@ constexpr sim::TimeUs kHopUs = kScriptLatencyUs + 1000;
 constexpr sim::TimeUs kRoundTripUs = kScriptLatencyUs + kHopUs;
 
 bool changes_any(const sim::WorldConfig& cluster, std::initializer_list<Condition> conditions) {
-  return cluster.changed_rules != nullptr &&
-         std::any_of(conditions.begin(), conditions.end(),
-                     [&](Condition one) { return cluster.changed_rules->answers(one); });
+  return cluster.changed_rules != nullptr && std::ranges::any_of(conditions, [&](Condition one) {
+           return cluster.changed_rules->answers(one);
+         });
 }
 
 bool is_leader(const sim::World& world, NodeId node) {
@@ -43,7 +43,7 @@ void cut_off(Script& script, std::vector<NodeId> group) {
     std::erase(rest, node);
     if (!script.world().member(node).running()) script.act({.kind = Act::Restart, .node = node});
   }
-  std::sort(group.begin(), group.end());
+  std::ranges::sort(group);
   if (rest.empty()) {
     script.act({.kind = Act::HealAll});
   } else {
@@ -95,9 +95,8 @@ void RandomMoves::play(Script& script) {
   const Survey survey(world);
   const Survey::Server leader = world.leader() == raft::kNone ? nullptr : survey.find(world.leader());
   const bool has_written = leader != nullptr && Survey::last_of(leader).term == leader->term();
-  const bool can_compact =
-      std::any_of(survey.servers().begin(), survey.servers().end(),
-                  [](Survey::Server one) { return one->applied() >= one->first_index(); });
+  const bool can_compact = std::ranges::any_of(
+      survey.servers(), [](Survey::Server one) { return one->applied() >= one->first_index(); });
   using Move = void (RandomMoves::*)(Script&);
   const std::array<std::pair<Move, std::size_t>, 8> weights{
       {{&RandomMoves::elect, leader == nullptr || has_written ? 40 : 10},
@@ -142,7 +141,7 @@ NodeId RandomMoves::choose_candidate(const sim::World& world) {
   std::size_t total = 1;
   for (const Survey::Server server : survey.servers()) {
     if (server->id() == world.leader() || survey.possible_votes(server) < votes_needed_) continue;
-    const bool awaits_reply = std::any_of(held.begin(), held.end(), [&](const sim::Flight* flight) {
+    const bool awaits_reply = std::ranges::any_of(held, [&](const sim::Flight* flight) {
       return flight->to() == server->id() && raft::is_response(flight->message.type);
     });
     const std::size_t weight = survey.lacks_committed(server)            ? 200
@@ -236,7 +235,7 @@ void RandomMoves::replicate(Script& script) {
   maybe_hold(script, group);
   // Until nothing more is under way, which may be after a long repair.
   const auto is_quiet = [&] {
-    return std::none_of(world.flights().begin(), world.flights().end(), [&](const auto& item) {
+    return std::ranges::none_of(world.flights(), [&](const auto& item) {
       const sim::Flight& flight = item.second;
       return flight.fate == sim::LossReason::None && !Script::is_held(flight) &&
              (flight.from() == leader || flight.to() == leader);

@@ -60,7 +60,7 @@ lab::Scenario Script::scenario() const {
   std::vector<lab::Action> actions;
   for (const Past* past = past_.get(); past != nullptr; past = past->before.get())
     actions.push_back({past->command, past->at_us});
-  std::reverse(actions.begin(), actions.end());
+  std::ranges::reverse(actions);
   for (const Hold& hold : holds_) actions[hold.action].command.link.latency_min_us = hold.latency_us;
   return {.cluster = world_.config(), .duration_us = world_.now_us(), .actions = std::move(actions)};
 }
@@ -77,9 +77,8 @@ void Script::note_departures() {
       return kept.ruling && mistake.ruling && is_same_question(*kept.ruling, *mistake.ruling) &&
              kept.ruling->index == mistake.ruling->index;
     };
-    if (coverage_ == nullptr &&
-        std::none_of(first_departures_.begin(), first_departures_.end(), is_repeated) &&
-        std::count_if(first_departures_.begin(), first_departures_.end(), is_alike) < kMaxKept)
+    if (coverage_ == nullptr && std::ranges::none_of(first_departures_, is_repeated) &&
+        std::ranges::count_if(first_departures_, is_alike) < kMaxKept)
       first_departures_.push_back(mistake);
     if (coverage_ != nullptr && mistake.ruling)
       ++coverage_->departures.at(static_cast<std::size_t>(mistake.ruling->condition));
@@ -151,8 +150,7 @@ sim::TimeUs Script::release(const sim::Flight& held) {
     return hold.from == flight.from() && hold.to == flight.to() && hold.begin_us <= flight.sent_us &&
            flight.sent_us < hold.end_us;
   };
-  const auto hold =
-      std::find_if(holds_.begin(), holds_.end(), [&](const Hold& one) { return covers(one, held); });
+  const auto hold = std::ranges::find_if(holds_, [&](const Hold& one) { return covers(one, held); });
   if (hold == holds_.end()) return 0;
   std::vector<std::pair<std::uint64_t, sim::TimeUs>> sent;
   for (const auto& [id, flight] : world_.flights()) {

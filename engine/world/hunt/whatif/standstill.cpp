@@ -37,7 +37,7 @@ std::vector<raft::NodeId> largest_connected(const sim::World& world, std::vector
 // A write can be committed although its client has missed the reply.
 bool is_applied(const sim::World& world, const sim::Request& write) {
   const std::vector<raft::NodeId> all = world.members();
-  return std::any_of(all.begin(), all.end(), [&](raft::NodeId node) {
+  return std::ranges::any_of(all, [&](raft::NodeId node) {
     const member::Member& member = world.member(node);
     return member.running() && member.store().sessions().by_client().contains(write.command.client);
   });
@@ -244,7 +244,7 @@ Script random_trouble(const SearchPart& part, std::uint64_t kind, WhatIfSearch& 
   }
   std::vector<raft::NodeId> running = script.world().members();
   for (std::size_t down = kind % 4 == 0 ? 0 : (cluster.members - 1) / 2; down > 0; --down) {
-    auto chosen = std::find(running.begin(), running.end(), script.world().leader());
+    auto chosen = std::ranges::find(running, script.world().leader());
     if (chosen == running.end() || (kind > 2 && prng.below(2) == 0))
       chosen = running.begin() +
                static_cast<std::ptrdiff_t>(prng.below(static_cast<std::uint32_t>(running.size())));

@@ -71,7 +71,7 @@ lab::RuleVerdict summarize_parts(const sim::WorldConfig& rules, const WhatIfLimi
 
   const auto changed = lab::changed_rules(rules);
   for (const lab::ChangeableRule* rule : changed) {
-    if (std::count(verdict.guilty.begin(), verdict.guilty.end(), rule->name) > 0) continue;
+    if (std::ranges::contains(verdict.guilty, rule->name)) continue;
     std::optional<std::string> difference = difference_from_paper(*rule, rules, coverage);
     if (!difference) verdict.equivalent.emplace_back(rule->name);
     if (difference && !verdict.run) verdict.sentences.push_back(std::move(*difference));

@@ -52,8 +52,7 @@ base::Result<lab::Scenario> scenario_in_request(std::string_view request) {
 
 sim::WorldConfig with_only(std::span<const lab::ChangeableRule* const> kept, sim::WorldConfig cluster) {
   for (const lab::ChangeableRule* rule : lab::changed_rules(cluster)) {
-    if (std::count(kept.begin(), kept.end(), rule) == 0)
-      static_cast<void>(lab::change_rule(*rule, "paper", cluster));
+    if (!std::ranges::contains(kept, rule)) static_cast<void>(lab::change_rule(*rule, "paper", cluster));
   }
   return cluster;
 }
@@ -68,7 +67,7 @@ std::vector<const lab::ChangeableRule*> guilty_rules(const lab::Scenario& run, b
   // A rule that never departs in this run is cleared first, even if it would do harm in place of the others.
   const std::vector<sim::Mistake> departures = replay(run, run.duration_us + 1).first_departures();
   std::stable_partition(guilty.begin(), guilty.end(), [&](const lab::ChangeableRule* rule) {
-    return std::none_of(departures.begin(), departures.end(), [&](const sim::Mistake& one) {
+    return std::ranges::none_of(departures, [&](const sim::Mistake& one) {
       return one.ruling && one.ruling->condition == rule->condition;
     });
   });

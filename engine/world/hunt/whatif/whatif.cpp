@@ -35,7 +35,7 @@ std::vector<sim::Mistake> decisive_departures(const lab::Scenario& run, const Sc
     std::erase_if(own, [&](const sim::Mistake& one) {
       return !one.ruling || one.ruling->condition != rule->condition;
     });
-    const auto found = std::find_if(own.begin(), own.end(), is_decisive);
+    const auto found = std::ranges::find_if(own, is_decisive);
     if (!own.empty()) decisive.push_back(found == own.end() ? own.front() : *found);
   }
   return decisive;
@@ -79,8 +79,7 @@ void describe_run(lab::Scenario run, std::vector<sim::Mistake> departures, const
   run.name = lab::kVerdictRunName;
   run.title = verdict.headline.substr(0, verdict.headline.size() - 1);
   run.moments.clear();
-  std::stable_sort(departures.begin(), departures.end(),
-                   [](const sim::Mistake& a, const sim::Mistake& b) { return a.time_us < b.time_us; });
+  std::ranges::stable_sort(departures, {}, &sim::Mistake::time_us);
   for (const sim::Mistake& departure : departures) {
     if (!departure.ruling) continue;
     const std::string decision = lab::describe(*departure.ruling, run.cluster.names) + ".";
@@ -202,7 +201,7 @@ lab::RuleVerdict stuck(lab::Scenario run, std::span<const lab::ChangeableRule* c
            kStandstillUs / 1'000'000, " s later. Under the paper's rules it is committed within ",
            kShownStandstillUs / 1'000'000, " s, where the run ends.");
   describe_run(std::move(run), departures, outcome, verdict);
-  verdict.sentences.insert(std::find(verdict.sentences.begin(), verdict.sentences.end(), outcome) + 1,
+  verdict.sentences.insert(std::ranges::find(verdict.sentences, outcome) + 1,
                            course_of_standstill(*verdict.run));
   std::vector<std::string> cuts;
   for (const auto& [from, to] : cut_links(world))

@@ -18,8 +18,7 @@ constexpr int kRankOfMistake = static_cast<int>(RuleWeight::Decisive) + 1;
 
 const MarkEntry* mark_entry_named(std::string_view name) {
   const std::span<const MarkEntry> entries = mark_entries();
-  const auto found =
-      std::find_if(entries.begin(), entries.end(), [&](const MarkEntry& one) { return one.name == name; });
+  const auto found = std::ranges::find(entries, name, &MarkEntry::name);
   return found == entries.end() ? nullptr : &*found;
 }
 
@@ -147,9 +146,7 @@ struct CodePageWriter {
       const bool names_functions = row.keyword == "path" || row.keyword == "also";
       if (names_functions) function = nullptr;
       const std::vector<std::string> when = base::words_in(row.when);
-      if (!std::all_of(when.begin(), when.end(),
-                       [&](const std::string& word) { return facts.holds(word); }))
-        continue;
+      if (!std::ranges::all_of(when, [&](const std::string& word) { return facts.holds(word); })) continue;
       for (const std::string& word : base::words_in(row.text)) {
         if (row.keyword == "unless") unless.push_back(word);
         if (names_functions) function = marked_function(word);
@@ -238,9 +235,7 @@ std::optional<CodePage> page_of_decision(const MarkFacts& facts, std::vector<Pla
   CodePage page = writer.write();
   bool is_replaced = false;
   for (auto& [at, other] : others) {
-    if (other.node != page.node ||
-        std::count(writer.unless.begin(), writer.unless.end(), other.subject) == 0)
-      continue;
+    if (other.node != page.node || !std::ranges::contains(writer.unless, other.subject)) continue;
     if (other.condition && other.etcd.empty()) other.title = outcome;
     other.rank = std::max(other.rank, page.rank);
     other.rule = page.rule;

@@ -88,7 +88,7 @@ void index_scope(const Definition& scope, const std::string& indent, std::vector
 
 // The index lists each definition before the one that contains it, so the first match is the innermost.
 const Definition& innermost_at(std::string_view path, std::size_t number) {
-  return *std::find_if(definitions().begin(), definitions().end(), [&](const Definition& one) {
+  return *std::ranges::find_if(definitions(), [&](const Definition& one) {
     return one.number <= number && number < one.number + one.lines.size() && one.path == path;
   });
 }

@@ -340,7 +340,7 @@ std::span<const ChangeableRule> changeable_rules() {
   static const std::vector<ChangeableRule> kAll = [] {
     std::vector<ChangeableRule> all = rules_of_rpcs();
     for (const auto& more : {rules_of_servers(), rules_of_restarts(), rules_of_bookkeeping()})
-      all.insert(all.end(), more.begin(), more.end());
+      all.append_range(more);
     return all;
   }();
   return kAll;

@@ -211,7 +211,7 @@ base::Status ClusterEditor::settle_place(std::size_t at, const Pending& pending)
 base::Status ClusterEditor::settle_timers(const Pending& pending, sim::WorldConfig& config) {
   TimerChange timers = pending.timers;
   // A number of ticks would change its meaning if another tick were chosen.
-  if (std::any_of(pending.fields.begin(), pending.fields.end(), is_timer_setting)) {
+  if (std::ranges::any_of(pending.fields, is_timer_setting)) {
     config.tick_us = timers.tick_us.value_or(config.tick_us);
     timers.tick_us = config.tick_us;
   }
@@ -235,18 +235,18 @@ base::Status ClusterEditor::settle_timers(const Pending& pending, sim::WorldConf
 }
 
 void ClusterEditor::warn(std::string text) {
-  if (std::count(warnings_.begin(), warnings_.end(), text) == 0) warnings_.push_back(std::move(text));
+  if (!std::ranges::contains(warnings_, text)) warnings_.push_back(std::move(text));
 }
 
 base::Result<ResolvedCluster> ClusterEditor::finish() && {
   for (sim::WorldConfig& own : cluster_.own) own = with_shared_settings(own, cluster_);
   const auto is_inherited = [&](const sim::WorldConfig& own) {
     const auto all = sim::settings();
-    return std::all_of(all.begin(), all.end(), [&](const sim::Setting& field) {
+    return std::ranges::all_of(all, [&](const sim::Setting& field) {
       return !field.of_member || field.get(own) == field.get(cluster_);
     });
   };
-  if (std::all_of(cluster_.own.begin(), cluster_.own.end(), is_inherited)) cluster_.own.clear();
+  if (std::ranges::all_of(cluster_.own, is_inherited)) cluster_.own.clear();
   if (const auto status = sim::check(cluster_); !status) return base::Error{status.error().reason()};
   return ResolvedCluster{std::move(cluster_), std::move(warnings_)};
 }

@@ -99,8 +99,8 @@ std::string Formula::with_values(std::span<const std::int64_t> values, const sim
         std::max(at + 1, std::min(text_.find_first_not_of(kWordBytes, at), text_.size()));
     const std::string_view word = std::string_view(text_).substr(at, end - at);
     at = end;
-    const auto found = std::find_if(variables_.begin(), variables_.end(),
-                                    [&](const Variable& variable) { return word == variable.name; });
+    const auto found =
+        std::ranges::find_if(variables_, [&](const Variable& variable) { return word == variable.name; });
     const auto place = static_cast<std::size_t>(found - variables_.begin());
     filled += found == variables_.end() ? std::string(word) : value_text(*found, values[place], names);
   }

@@ -23,7 +23,7 @@ base::Result<std::vector<SettingChange>> changes_of(const GivenSettings& given,
     const auto is_same = [&](const SettingChange& one) {
       return one.name == change->name && one.server == change->server && one.name != kRoundTripsField;
     };
-    if (std::any_of(own.begin(), own.end(), is_same))
+    if (std::ranges::any_of(own, is_same))
       return base::Error{change->name + ": expected one value, got two"};
     own.push_back(std::move(*change));
   }

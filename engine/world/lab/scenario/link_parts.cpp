@@ -25,9 +25,9 @@ base::Result<std::int64_t> LinkParts::time_us() const {
 
 LinkParts parts_of_link(std::string_view link) {
   std::string whole(link);  // a mail may have broken it into lines
-  whole.erase(std::remove_if(whole.begin(), whole.end(),
-                             [](char c) { return c == '\n' || c == '\r' || c == ' ' || c == '\t'; }),
-              whole.end());
+  std::erase_if(
+
+      whole, [](char c) { return c == '\n' || c == '\r' || c == ' ' || c == '\t'; });
   const std::size_t fragment = std::min(whole.find('#'), whole.size());
   const std::size_t query = std::min(whole.find('?'), fragment);
   LinkParts parts{whole.substr(std::min(query + 1, fragment), fragment - std::min(query + 1, fragment)),

@@ -50,9 +50,8 @@ base::Result<std::vector<std::string>> check_against_actions(const Scenario& sce
       const bool names_server = node != raft::kNone && node.value() <= sim::kMaxMembers;
       if (names_server && change.server != raft::kNone && change.server != node) continue;
       const std::vector<SettingChange> all = settings_of_action(action);
-      const auto set = std::find_if(all.begin(), all.end(), [&](const SettingChange& one) {
-        return overrides(one, change) || overrides(change, one);
-      });
+      const auto set = std::ranges::find_if(
+          all, [&](const SettingChange& one) { return overrides(one, change) || overrides(change, one); });
       if (set == all.end()) continue;
       const std::string what = describe(change, scenario.cluster);
       if (scenario.cluster.has("one_value_per_quantity") && leaves_no_effect(action, *set, change))

@@ -53,8 +53,8 @@ const char* describe(Type type) {
 About Predicate::Node::about() const {
   if (kind == Kind::Request) return About::Request;
   if (kind == Kind::Attribute) return attribute == lab::Attribute::Process ? About::Process : About::Role;
-  const auto found = std::find_if(kWords.begin(), kWords.end(),
-                                  [&](const WordName& word) { return literal.text == word.name; });
+  const auto found =
+      std::ranges::find_if(kWords, [&](const WordName& word) { return literal.text == word.name; });
   return found->about;
 }
 
@@ -67,13 +67,11 @@ std::string Predicate::Node::in_text(const sim::Names& names) const {
   if (kind == Kind::Request) return "request(" + std::to_string(literal.number) + ")";
   if (kind == Kind::Told) return "read(" + std::to_string(literal.number) + ")";
   if (kind == Kind::Attribute) {
-    const auto found = std::find_if(kAttributes.begin(), kAttributes.end(),
-                                    [&](const AttributeName& name) { return name.attribute == attribute; });
+    const auto found = std::ranges::find(kAttributes, attribute, &AttributeName::attribute);
     return found->name;
   }
   if (kind == Kind::Fact) {
-    const auto found =
-        std::find_if(kFacts.begin(), kFacts.end(), [&](const FactName& name) { return name.fact == fact; });
+    const auto found = std::ranges::find(kFacts, fact, &FactName::fact);
     return found->name;
   }
   if (kind != Kind::Literal) return describe(type);

@@ -22,9 +22,8 @@ bool changes_link_field(const SettingInfo& info, std::string_view field) {
 
 bool is_link_setting(const SettingInfo& info) {
   const auto& fields = sim::fields_of(sim::Command::Kind::SetLink);
-  return std::any_of(fields.begin(), fields.end(), [&](const sim::ActionField& has) {
-    return changes_link_field(info, has.field->name);
-  });
+  return std::ranges::any_of(
+      fields, [&](const sim::ActionField& has) { return changes_link_field(info, has.field->name); });
 }
 
 base::Error fixed_at_start(const SettingInfo& info) {
@@ -40,9 +39,7 @@ sim::Command set_link_for(const std::vector<const SettingInfo*>& changed, const 
     const auto changes_it = [&](const SettingInfo* info) {
       return changes_link_field(*info, has.field->name);
     };
-    if (!sim::is_setting(command.kind, *has.field) ||
-        std::any_of(changed.begin(), changed.end(), changes_it))
-      continue;
+    if (!sim::is_setting(command.kind, *has.field) || std::ranges::any_of(changed, changes_it)) continue;
     has.field->set(command, 0);
     sim::keep(command, has);
   }
@@ -106,8 +103,9 @@ base::Result<std::vector<sim::Command>> rollout_of(const sim::WorldConfig& now,
 }
 
 std::size_t most_servers(const Scenario& scenario) {
-  const auto added = std::count_if(
-      scenario.actions.begin(), scenario.actions.end(),
+  const auto added = std::ranges::count_if(
+
+      scenario.actions,
       [](const Action& action) { return action.command.kind == sim::Command::Kind::AddServer; });
   return std::min(sim::kMaxMembers, scenario.cluster.members + static_cast<std::size_t>(added));
 }

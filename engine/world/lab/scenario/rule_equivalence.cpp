@@ -121,8 +121,7 @@ void probe_singular_values(const ChangeableRule& rule, const Formula& formula, c
   for (const std::int64_t margin : formula.margins(Values{})) {  // has computed constants, such as 13 * 29
     if (std::abs(margin) > 2) constants.push_back(std::abs(margin));
   }
-  const auto large =
-      std::count_if(constants.begin(), constants.end(), [](std::int64_t one) { return one > 2; });
+  const auto large = std::ranges::count_if(constants, [](std::int64_t one) { return one > 2; });
   const std::size_t margins = formula.margins(Values{}).size();
   constants.push_back(0);
   base::Prng prng(1);

@@ -45,8 +45,7 @@ std::string Servers::did_you_mean(std::string_view word) const {
 std::string Servers::why_ambiguous(raft::NodeId node) const {
   const std::string name = names.of(node);
   const std::vector<std::string> words = predicate_words();
-  if (std::find(words.begin(), words.end(), name) != words.end() ||
-      std::find(kReserved.begin(), kReserved.end(), name) != kReserved.end()) {
+  if (std::ranges::contains(words, name) || std::ranges::contains(kReserved, name)) {
     return "\"" + name + "\" is a reserved word, so it cannot name a server";
   }
   const std::size_t dot = name.rfind('.');
@@ -54,8 +53,8 @@ std::string Servers::why_ambiguous(raft::NodeId node) const {
   const std::string owner = name.substr(0, dot);
   const std::string last = name.substr(dot + 1);
   const bool has_owner = owner == "leader" || owner == "follower" || find(owner) != raft::kNone;
-  const bool is_attribute = std::any_of(kAttributes.begin(), kAttributes.end(),
-                                        [&](const AttributeName& known) { return last == known.name; });
+  const bool is_attribute =
+      std::ranges::any_of(kAttributes, [&](const AttributeName& known) { return last == known.name; });
   if (!has_owner || !is_attribute) return {};
   return "in a predicate, \"" + name + "\" is an attribute of " + owner + ", so it cannot name a server";
 }

@@ -59,8 +59,8 @@ std::optional<std::int64_t> bytes_in(std::string_view text) {
 
 std::vector<std::string>::const_iterator choice_in(const SettingInfo& info, std::string_view text) {
   const std::string plain = json::without_case(text);
-  return std::find_if(info.choices.begin(), info.choices.end(),
-                      [&](const std::string& choice) { return json::without_case(choice) == plain; });
+  return std::ranges::find_if(
+      info.choices, [&](const std::string& choice) { return json::without_case(choice) == plain; });
 }
 
 base::Result<std::int64_t> time_setting_in(const SettingInfo& info, std::string_view text) {
@@ -189,7 +189,7 @@ base::Status set_logs(std::string_view text, sim::WorldConfig& cluster) {
   if (text.empty() || text == "none") return {};
   for (const std::string_view log : parts_between(text, ';')) {
     std::string terms(log);
-    std::replace(terms.begin(), terms.end(), ',', ' ');
+    std::ranges::replace(terms, ',', ' ');
     cluster.logs.emplace_back();
     for (const std::string& word : base::words_in(terms)) {
       const auto term = scaled_integer(word, 0);
@@ -267,7 +267,7 @@ base::Result<std::vector<SettingChange>> parse_setting_changes(std::string_view 
     if (line.starts_with(kPreset)) {
       const auto preset = preset_named(base::trimmed(line.substr(kPreset.size())));
       if (!preset) return preset.error();
-      changes.insert(changes.end(), (*preset)->changes.begin(), (*preset)->changes.end());
+      changes.append_range((*preset)->changes);
     } else if (!line.empty()) {
       auto change = parse_setting_change(line, cluster);
       if (!change) return change.error();

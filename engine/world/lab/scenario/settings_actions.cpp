@@ -35,7 +35,7 @@ std::string misfit_of(const std::optional<Trigger>& when, const sim::WorldConfig
 std::string misfit_of(const Action& action, const sim::WorldConfig& cluster) {
   std::vector<raft::NodeId> nodes{action.command.node, action.command.peer};
   for (const sim::Change& change : action.command.changes) nodes.push_back(change.node);
-  for (const auto& group : action.command.groups) nodes.insert(nodes.end(), group.begin(), group.end());
+  for (const auto& group : action.command.groups) nodes.append_range(group);
   for (const raft::NodeId node : nodes) {
     if (is_missing_from(cluster, node)) return std::string(kNoSuchServer) + sim::name(node);
   }
@@ -55,16 +55,16 @@ void resize_partition(std::vector<std::vector<raft::NodeId>>& groups, std::size_
   bool has_others = false;
   for (const auto& group : groups) {
     named += group.size();
-    has_others = has_others || std::count(group.begin(), group.end(), sim::kTheOthers) > 0;
+    has_others = has_others || std::ranges::contains(group, sim::kTheOthers);
   }
   if (!has_others && named == members_before && groups.size() > 1) {
-    groups.erase(std::max_element(groups.begin(), groups.end(),
-                                  [](const auto& a, const auto& b) { return a.size() < b.size(); }));
+    groups.erase(
+        std::ranges::max_element(groups, [](const auto& a, const auto& b) { return a.size() < b.size(); }));
     groups.push_back({sim::kTheOthers});
   }
   const auto is_missing = [&](raft::NodeId node) { return is_missing_from(cluster, node); };
   for (auto& group : groups) {
-    if (!std::all_of(group.begin(), group.end(), is_missing)) std::erase_if(group, is_missing);
+    if (!std::ranges::all_of(group, is_missing)) std::erase_if(group, is_missing);
   }
 }
 

@@ -53,7 +53,7 @@ base::Status check_reaches_a_server(const SettingChange& change, std::span<const
                                     const sim::WorldConfig& cluster) {
   std::vector<std::string> overriding;
   for (raft::NodeId server(1); server.value() <= cluster.members; ++server) {
-    const auto found = std::find_if(of_servers.begin(), of_servers.end(), [&](const SettingChange& own) {
+    const auto found = std::ranges::find_if(of_servers, [&](const SettingChange& own) {
       return own.server == server && overrides(own, change);
     });
     if (found == of_servers.end()) return {};
@@ -70,8 +70,7 @@ void warn_of_lost_own_values(const sim::WorldConfig& before, std::span<const Set
     const auto names_server = [&](const SettingChange& one) {
       return one.server == own.server && overrides(one, own);
     };
-    if (own.server.value() <= resolved.cluster.members &&
-        std::none_of(changes.begin(), changes.end(), names_server) &&
+    if (own.server.value() <= resolved.cluster.members && std::ranges::none_of(changes, names_server) &&
         setting_value(resolved.cluster, own.name, own.server) != own.value)
       lost.push_back(describe(own, before));
   }
@@ -93,7 +92,7 @@ bool overrides(const SettingChange& later, const SettingChange& earlier) {
   const std::string_view was = key_of_change(earlier);
   if (is == "latency") return was.starts_with("latency");
   if (was == "latency") return is == sim::kLatencyQuantity.median.field && !switches_off(later);
-  return std::any_of(sim::kQuantities.begin(), sim::kQuantities.end(), [&](const sim::Quantity& quantity) {
+  return std::ranges::any_of(sim::kQuantities, [&](const sim::Quantity& quantity) {
     if (is == quantity.median.field) return quantity.is_plain(was) && !switches_off(later);
     // Beside a new jitter, the median lives on as the minimum.
     return is == quantity.min.field ? quantity.is_tail(was)

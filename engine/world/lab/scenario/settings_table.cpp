@@ -204,8 +204,7 @@ std::vector<SettingInfo> worded_settings() {
   }
   for (const SettingLabels& row : rows) {
     if (row.name.empty()) group = row.label;
-    const auto found = std::find_if(left.begin(), left.end(),
-                                    [&](const SettingInfo& info) { return info.name == row.name; });
+    const auto found = std::ranges::find(left, row.name, &SettingInfo::name);
     if (found == left.end()) continue;
     SettingInfo& info = all.emplace_back(std::move(*found));
     left.erase(found);

@@ -262,7 +262,7 @@ bool goes_with_dialect(const SettingInfo& info) {
 std::vector<SettingDifference> setting_differences(const sim::WorldConfig& a, const sim::WorldConfig& b) {
   std::vector<SettingDifference> all;
   const auto has = [&](std::string_view name, raft::NodeId server) {
-    return std::any_of(all.begin(), all.end(), [&](const SettingDifference& one) {
+    return std::ranges::any_of(all, [&](const SettingDifference& one) {
       return one.setting->name == name && one.server == server;
     });
   };
@@ -308,8 +308,7 @@ std::string describe_differences(const sim::WorldConfig& cluster, const sim::Wor
 std::string label_in_sentence(const SettingInfo& info) {
   std::string label(info.label);
   const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
-  if (std::count_if(label.begin(), label.end(), is_capital) == 1)
-    label[0] = static_cast<char>(label[0] - 'A' + 'a');
+  if (std::ranges::count_if(label, is_capital) == 1) label[0] = static_cast<char>(label[0] - 'A' + 'a');
   return label;
 }
 
@@ -318,7 +317,7 @@ std::string setting_phrase(const sim::WorldConfig& cluster, std::string_view nam
 }
 
 bool follows(const sim::WorldConfig& cluster, const Preset& preset) {
-  return std::all_of(preset.changes.begin(), preset.changes.end(), [&](const SettingChange& change) {
+  return std::ranges::all_of(preset.changes, [&](const SettingChange& change) {
     return setting_value(cluster, change.name) == change.value;
   });
 }
@@ -327,7 +326,7 @@ bool follows(const sim::WorldConfig& cluster, const Preset& preset) {
 std::string preset_caveat(const sim::WorldConfig& cluster) {
   for (const Preset& preset : presets()) {
     const auto has = [&](std::string_view name) {
-      return std::any_of(preset.changes.begin(), preset.changes.end(), [&](const SettingChange& change) {
+      return std::ranges::any_of(preset.changes, [&](const SettingChange& change) {
         return change.name == name && setting_value(cluster, name) == change.value;
       });
     };

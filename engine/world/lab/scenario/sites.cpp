@@ -38,7 +38,7 @@ base::Result<std::size_t> add_site(const char* field, std::string_view given,
                                    std::vector<std::string>& names) {
   const std::string name = site_name_of(base::trimmed(given));
   const auto is_allowed = [](char c) { return c == ' ' || (sim::is_name_byte(c) && c != '/' && c != ':'); };
-  if (name.empty() || name.size() > kMaxSiteBytes || !std::all_of(name.begin(), name.end(), is_allowed) ||
+  if (name.empty() || name.size() > kMaxSiteBytes || !std::ranges::all_of(name, is_allowed) ||
       base::printable(name) != name) {
     return base::Error::at(field,
                            base::text("expected a name of up to ", kMaxSiteBytes,
@@ -48,10 +48,10 @@ base::Result<std::size_t> add_site(const char* field, std::string_view given,
   const auto is_place = [](const std::string& word) {
     return region_for(site_name_of(word)).region != nullptr;
   };
-  if (std::count_if(words.begin(), words.end(), is_place) > 1)
+  if (std::ranges::count_if(words, is_place) > 1)
     return base::Error::at(field,
                            base::text("expected commas between the sites, got ", quoted_site(given)));
-  const auto at = static_cast<std::size_t>(std::find(names.begin(), names.end(), name) - names.begin());
+  const auto at = static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
   if (at == names.size()) names.push_back(name);
   return at;
 }
@@ -113,7 +113,7 @@ base::Result<std::vector<SitePair>> pairs_of(const SiteChoice& choice,
   for (std::size_t i = 0; i < choice.round_trips.size(); ++i) {
     const RoundTrip& trip = choice.round_trips[i];
     const auto ends = ends_of(trip.between);
-    const auto pair = std::find_if(pairs.begin(), pairs.end(), [&](const SitePair& one) {
+    const auto pair = std::ranges::find_if(pairs, [&](const SitePair& one) {
       return std::min(names[one.a], names[one.b]) == ends.first &&
              std::max(names[one.a], names[one.b]) == ends.second;
     });
@@ -247,7 +247,7 @@ std::vector<std::string> site_warnings(const sim::WorldConfig& cluster) {
   for (std::size_t site = 0; site < names.size(); ++site) {
     if (std::string text = warning_about_site(cluster.sites, site); !text.empty())
       warnings.push_back(std::move(text));
-    if (site != cluster.sites.of_clients() && std::count(occupied.begin(), occupied.end(), site) == 0)
+    if (site != cluster.sites.of_clients() && !std::ranges::contains(occupied, site))
       warnings.push_back(base::text(site_label(names[site]),
                                     " has no server, because the cluster has only ", cluster.members, '.'));
   }
@@ -275,8 +275,7 @@ void set_sites(sim::Sites sites, sim::WorldConfig& cluster) {
 std::vector<std::size_t> occupied_sites(const sim::WorldConfig& cluster) {
   std::vector<std::size_t> all;
   for (raft::NodeId node(1); node.value() <= cluster.members && !cluster.sites.empty(); ++node) {
-    if (std::find(all.begin(), all.end(), cluster.sites.of(node)) == all.end())
-      all.push_back(cluster.sites.of(node));
+    if (!std::ranges::contains(all, cluster.sites.of(node))) all.push_back(cluster.sites.of(node));
   }
   return all;
 }

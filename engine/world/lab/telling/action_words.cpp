@@ -49,7 +49,7 @@ bool has_plain_details(ActionKind kind) {
   static constexpr std::array kPlain{ActionKind::Put,     ActionKind::Delete, ActionKind::Read,
                                      ActionKind::Swap,    ActionKind::Crash,  ActionKind::Partition,
                                      ActionKind::FailDisk};
-  return std::find(kPlain.begin(), kPlain.end(), kind) != kPlain.end();
+  return std::ranges::contains(kPlain, kind);
 }
 
 std::string new_setting_in_words(const sim::NewSetting& change) {
@@ -67,7 +67,7 @@ std::string new_setting_in_words(const sim::NewSetting& change) {
     return setting_phrase(server, info.name);
   }
   std::string words(key);  // a timer in ticks
-  std::replace(words.begin(), words.end(), '_', ' ');
+  std::ranges::replace(words, '_', ' ');
   return base::text(words, ' ', change.value);
 }
 

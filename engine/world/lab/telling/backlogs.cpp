@@ -19,7 +19,7 @@ constexpr sim::TimeUs kEpisodeGapUs = 2'000'000;
 constexpr std::uint64_t kMinEntriesBehind = 10;
 
 bool is_held_back_by_window(const raft::Status& leader, raft::NodeId node) {
-  return std::any_of(leader.progress.begin(), leader.progress.end(), [&](const raft::ProgressView& peer) {
+  return std::ranges::any_of(leader.progress, [&](const raft::ProgressView& peer) {
     return peer.id == node && peer.state == raft::ProgressState::Replicate && peer.inflight_full &&
            peer.next <= leader.last_index;
   });
@@ -67,7 +67,7 @@ void Backlogs::look_at_store(const sim::World& world, raft::NodeId node, std::ve
   const auto [last, is_first] = slow_replies_us_.try_emplace(node, leaves_us);
   if (std::exchange(last->second, leaves_us) + kEpisodeGapUs >= now_us && !is_first) return;
   const auto after = [&](sim::TimeUs time_us) {
-    return std::upper_bound(queue->writes_us.begin(), queue->writes_us.end(), time_us);
+    return std::ranges::upper_bound(queue->writes_us, time_us);
   };
   const auto writes = static_cast<std::uint64_t>(after(leaves_us) - after(now_us));
   const std::string who = world.name(node);

@@ -19,8 +19,7 @@ constexpr std::string_view kAlso = " · also: ";
 char small(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
 bool is_same(std::string_view a, std::string_view b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(),
-                    [](char x, char y) { return small(x) == small(y); });
+  return std::ranges::equal(a, b, [](char x, char y) { return small(x) == small(y); });
 }
 
 // A dash or an underscore belongs to the word: "pre-vote", "check_quorum".
@@ -32,7 +31,7 @@ bool is_of_a_word(char c) {
 std::string plural_of(const std::string& word) {
   const std::string_view vowels = "aeiou";
   const char last = word.back();
-  const bool y = last == 'y' && word.size() > 1 && vowels.find(word[word.size() - 2]) == vowels.npos;
+  const bool y = last == 'y' && word.size() > 1 && !vowels.contains(word[word.size() - 2]);
   if (y) return word.substr(0, word.size() - 1) + "ies";
   return word + (last == 's' || last == 'x' || last == 'h' ? "es" : "s");
 }

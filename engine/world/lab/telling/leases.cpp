@@ -30,7 +30,7 @@ std::vector<raft::NodeId> first_voters(const sim::WorldConfig& cluster) {
 std::string other_lease_risk(const Scenario& scenario, const std::vector<raft::NodeId>& voters) {
   const sim::WorldConfig& cluster = scenario.cluster;
   const auto has_leases = [&](raft::NodeId node) { return cluster.of(node).lease_reads; };
-  const bool has_any = std::any_of(voters.begin(), voters.end(), has_leases);
+  const bool has_any = std::ranges::any_of(voters, has_leases);
   for (const Action& action : scenario.actions) {
     const auto changes = [&](const char* setting) {
       return sim::new_setting_field(setting).is_said(action.command);
@@ -83,9 +83,9 @@ std::string describe(const UnsafeLease& lease, const sim::Names& names) {
 
 std::string warning_about(const Scenario& scenario) {
   const sim::WorldConfig& cluster = scenario.cluster;
-  const bool asked =
-      std::any_of(scenario.actions.begin(), scenario.actions.end(),
-                  [](const Action& action) { return action.command.mode == member::ReadMode::Lease; });
+  const bool asked = std::ranges::any_of(scenario.actions, [](const Action& action) {
+    return action.command.mode == member::ReadMode::Lease;
+  });
   const std::vector<raft::NodeId> voters = first_voters(cluster);
   std::optional<UnsafeLease> worst;
   for (const raft::NodeId leader : voters) {

@@ -55,7 +55,7 @@ void Memory::note_rejection(const sim::World& world, const sim::Event& event) {
   if (!member.running()) return;
   const auto own = member.node().term_of(asked.index);
   if (own.error == raft::StorageError::None && own.term == asked.term &&
-      std::none_of(world.events().begin(), world.events().end(), changes_log))
+      std::ranges::none_of(world.events(), changes_log))
     matches.insert(asked.index);
 }
 
@@ -175,8 +175,7 @@ void Memory::note_core(const sim::World& world, const raft::Event& event) {
       known.transferred_in = event.term;
       [[fallthrough]];
     case RaftKind::LeaderLeft:
-      known.gave_up.erase(std::remove(known.gave_up.begin(), known.gave_up.end(), event.peer),
-                          known.gave_up.end());
+      std::erase(known.gave_up, event.peer);
       return;
     case RaftKind::ConfigurationChanged:
       if (world.member(event.node).running()) note_configuration(world.member(event.node).node(), known);

@@ -100,7 +100,7 @@ void StoryFold::add_turn(const StoryLine& line) {
 
 void StoryFold::join_or_append(const StoryLine& line) {
   std::vector<std::size_t>& alike = alike_[pattern_of(line, true)];
-  alike.erase(alike.begin(), std::lower_bound(alike.begin(), alike.end(), first_open()));
+  alike.erase(alike.begin(), std::ranges::lower_bound(alike, first_open()));
   const auto join = [&](std::size_t number) {
     StoryLine& first = lines_[number - passed_on_];
     first.varies = first.varies || line.varies || !same(first, line);

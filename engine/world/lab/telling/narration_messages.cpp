@@ -52,9 +52,8 @@ Told about_delivery(const sim::World& world, const sim::Flight& flight, const st
 }
 
 const sim::Event* event_of(const sim::World& world, sim::Event::Kind kind, std::uint64_t message) {
-  const auto found = std::find_if(world.events().begin(), world.events().end(), [&](const sim::Event& e) {
-    return e.kind == kind && e.message_id == message;
-  });
+  const auto found = std::ranges::find_if(
+      world.events(), [&](const sim::Event& e) { return e.kind == kind && e.message_id == message; });
   return found == world.events().end() ? nullptr : &*found;
 }
 
@@ -137,8 +136,7 @@ Told about_client_message(const sim::World& world, const sim::Command& command) 
 std::string message_text(const sim::World& world, raft::NodeId from, raft::NodeId to,
                          raft::MessageType type, bool rejects) {
   const std::string sender = world.name(from) + "'s ";
-  const auto* const name = std::find_if(std::begin(kMessageNames), std::end(kMessageNames),
-                                        [&](const MessageName& row) { return row.type == type; });
+  const auto* const name = std::ranges::find(kMessageNames, type, &MessageName::type);
   if (name == std::end(kMessageNames)) return text(sender, raft::describe(type), " to ", world.name(to));
   if (rejects && name->rejected != nullptr)
     return text(sender, "rejection of ", world.name(to), "'s ", name->rejected);

@@ -186,8 +186,7 @@ void tell_vote_in_old_term(const sim::World& world, const sim::Mistake& mistake,
     if (event.kind != sim::Event::Kind::Raft || vote.node != mistake.node ||
         vote.peer != mistake.ruling->peer)
       continue;
-    const auto own = std::find_if(lines.begin(), lines.end(),
-                                  [&](const StoryLine& line) { return line.node == vote.node; });
+    const auto own = std::ranges::find(lines, vote.node, &StoryLine::node);
     if (vote.kind == raft::Event::Kind::VoteCast) {
       StoryLine line = line_about(world, mistake);
       line.what = text(world.name(vote.node), " grants ", world.name(vote.peer), " its vote, but in term ",
@@ -208,9 +207,7 @@ void tell_vote_in_old_term(const sim::World& world, const sim::Mistake& mistake,
 // Keeps the order of time: a mistake may come from an earlier step that had no events.
 template <class Item>
 void insert_mistake(const sim::World& world, std::vector<Item>& items, Item item) {
-  const auto violations =
-      std::count_if(world.events().begin(), world.events().end(),
-                    [](const sim::Event& event) { return event.kind == sim::Event::Kind::Violated; });
+  const auto violations = std::ranges::count(world.events(), sim::Event::Kind::Violated, &sim::Event::kind);
   auto at = items.end() - std::min(violations, static_cast<std::ptrdiff_t>(items.size()));
   while (at != items.begin() && (at - 1)->time_us > item.time_us) --at;
   items.insert(at, std::move(item));
@@ -222,7 +219,7 @@ void tell_mistakes(const sim::World& world, std::vector<StoryLine>& lines) {
   if (world.events().empty()) return;  // the next moment tells them
   for (StoryLine& line : lines) {
     const auto overrules = [&](const sim::Mistake& one) { return one.ruling && one.node == line.node; };
-    if (std::none_of(world.mistakes().begin(), world.mistakes().end(), overrules)) continue;
+    if (std::ranges::none_of(world.mistakes(), overrules)) continue;
     line.why.clear();  // it would be the paper's reason
     if (line.violation == nullptr) line.rule = "";
   }

@@ -147,9 +147,8 @@ Told about_restart(const sim::World& world, const Memory& memory, const sim::Com
             about_new_cluster(world, memory.saved(command.node), command.node)};
   const std::string lost = lost_while_down(world, memory, command.node);
   const std::string lost_snapshot = about_lost_snapshot(memory, command.node);
-  const bool is_ruled =
-      std::any_of(world.mistakes().begin(), world.mistakes().end(),
-                  [&](const sim::Mistake& one) { return one.ruling && one.node == command.node; });
+  const bool is_ruled = std::ranges::any_of(
+      world.mistakes(), [&](const sim::Mistake& one) { return one.ruling && one.node == command.node; });
   if (member.storage().is_blank() && !is_ruled) {
     const std::string state = "It has no term, no vote and no log.";
     if (!lost.empty() || may_have_erased_a_disk(world))

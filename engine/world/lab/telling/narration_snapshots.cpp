@@ -27,7 +27,7 @@ raft::Index synced_snapshot(const sim::World& world, raft::NodeId node) {
 
 // Counts the snapshots of `min_term` or later that are in flight and will arrive.
 auto count_transfers(const sim::World& world, raft::NodeId from, raft::NodeId to, raft::Term min_term) {
-  return std::count_if(world.flights().begin(), world.flights().end(), [&](const auto& flight) {
+  return std::ranges::count_if(world.flights(), [&](const auto& flight) {
     const raft::Message& message = flight.second.message;
     return message.type == raft::MessageType::MsgSnap && message.from == from && message.to == to &&
            message.term >= min_term && flight.second.fate == sim::LossReason::None;

@@ -61,13 +61,13 @@ Nodes voters_of(const raft::ConfState& configuration) {
   for (const NodeId node : configuration.voters_outgoing) {
     if (!raft::contains(all, node)) all.push_back(node);
   }
-  std::sort(all.begin(), all.end());
+  std::ranges::sort(all);
   return all;
 }
 
 std::size_t among(const Nodes& voters, const Nodes& have) {
   return static_cast<std::size_t>(
-      std::count_if(voters.begin(), voters.end(), [&](NodeId node) { return raft::contains(have, node); }));
+      std::ranges::count_if(voters, [&](NodeId node) { return raft::contains(have, node); }));
 }
 
 bool is_majority(const raft::ConfState& configuration, const Nodes& have) {
@@ -499,7 +499,7 @@ std::optional<StoryLine> Waits::about_request(const sim::World& world, const sim
   if (awaits_write)
     why += " It appends no no-op entry, so reads wait until a write commits in its term (§8).";
   if (obstacles.empty() && !awaits_write) return std::nullopt;
-  for (auto& [obstacle, nodes] : obstacles) std::sort(nodes.begin(), nodes.end());
+  for (auto& [obstacle, nodes] : obstacles) std::ranges::sort(nodes);
   if (!obstacles.empty()) why += obstacles_text(world, leader_, obstacles);
   if (!request_reasons_.insert(why).second) return std::nullopt;
   return line_now(
@@ -521,8 +521,8 @@ std::optional<StoryLine> Waits::about_lost_log(const sim::World& world, const si
   const raft::RawNode& leader = world.member(e.peer).node();
   if (leader.role() != raft::Role::Leader || leader.term() != node.term()) return std::nullopt;
   const raft::Status status = leader.status();
-  const auto known = std::find_if(status.progress.begin(), status.progress.end(),
-                                  [&](const auto& peer) { return peer.id == e.node; });
+  const auto known =
+      std::ranges::find_if(status.progress, [&](const auto& peer) { return peer.id == e.node; });
   if (known == status.progress.end() || known->match <= node.last_index()) return std::nullopt;
   if (!lost_logs_.emplace(leader.term(), e.node).second) return std::nullopt;
   const std::string who = world.name(e.node);
@@ -575,7 +575,7 @@ StoryLine Waits::about_election(const sim::World& world, const Memory& memory) c
   // A candidate outside its own configuration does not count its own vote.
   Nodes yes = best->yes;
   std::erase_if(yes, [&](NodeId node) { return !raft::contains(voters, node); });
-  std::sort(yes.begin(), yes.end());
+  std::ranges::sort(yes);
   return line(candidate, text(" ", world.name(candidate),
                               best->pre_vote ? " started a pre-vote: it " : " started an election: it ",
                               shortfall_text(world, candidate, configuration, yes, "vote"),

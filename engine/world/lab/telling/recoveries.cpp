@@ -52,7 +52,7 @@ bool has_followed(const sim::World& world, NodeId node, NodeId leader) {
   if (member.running() && member.node().leader() == leader &&
       member.node().term() == status.hard_state.term)
     return true;
-  return std::any_of(status.progress.begin(), status.progress.end(), [&](const raft::ProgressView& peer) {
+  return std::ranges::any_of(status.progress, [&](const raft::ProgressView& peer) {
     return peer.id == node && (!peer.match.is_zero() || (peer.recent_active && !member.running()));
   });
 }
@@ -79,9 +79,8 @@ std::optional<StoryLine> about_catch_up(const sim::World& world, const raft::Mes
   }
   if (message.type != raft::MessageType::MsgApp || !has_entry(follower, {message.log_term, message.index}))
     return std::nullopt;
-  const auto first =
-      std::find_if(message.entries.begin(), message.entries.end(),
-                   [&](const raft::Entry& one) { return !has_entry(follower, {one.term, one.index}); });
+  const auto first = std::ranges::find_if(
+      message.entries, [&](const raft::Entry& one) { return !has_entry(follower, {one.term, one.index}); });
   if (first == message.entries.end() || first->index > committed_at(world, leader).last.index)
     return std::nullopt;
   const raft::Index last = message.entries.back().index;
@@ -102,7 +101,7 @@ std::optional<StoryLine> about_catch_up(const sim::World& world, const raft::Mes
 bool has_just_heard(const sim::World& world, NodeId follower, NodeId leader) {
   const raft::RawNode& core = world.member(follower).node();
   return core.leader() == leader && core.term() == world.member(leader).node().term() &&
-         std::any_of(world.events().begin(), world.events().end(), [&](const sim::Event& event) {
+         std::ranges::any_of(world.events(), [&](const sim::Event& event) {
            return event.kind == sim::Event::Kind::Delivered && event.node == follower &&
                   event.peer == leader;
          });

@@ -471,9 +471,8 @@ std::optional<Rule> rule_named(std::string_view name) {
 std::span<const RuleSwitch> switches_of(Rule rule) {
   const std::span<const RuleSwitch> all = kRuleSwitches;
   const auto before =
-      std::count_if(all.begin(), all.end(), [rule](const RuleSwitch& each) { return each.rule < rule; });
-  const auto own =
-      std::count_if(all.begin(), all.end(), [rule](const RuleSwitch& each) { return each.rule == rule; });
+      std::ranges::count_if(all, [rule](const RuleSwitch& each) { return each.rule < rule; });
+  const auto own = std::ranges::count(all, rule, &RuleSwitch::rule);
   return all.subspan(static_cast<std::size_t>(before), static_cast<std::size_t>(own));
 }
 

@@ -57,8 +57,7 @@ constexpr std::array<RuleVariant, 19> kRuleVariants{{
 
 bool is_on_somewhere(const sim::WorldConfig& cluster, bool sim::WorldConfig::* extension) {
   const auto has_it = [&](const sim::WorldConfig& server) { return server.*extension; };
-  return cluster.own.empty() ? has_it(cluster)
-                             : std::any_of(cluster.own.begin(), cluster.own.end(), has_it);
+  return cluster.own.empty() ? has_it(cluster) : std::ranges::any_of(cluster.own, has_it);
 }
 
 }  // namespace

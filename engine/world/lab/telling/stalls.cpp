@@ -27,15 +27,15 @@ std::vector<NodeId> running_members(const sim::World& world) {
 Line about_missing_majority(const sim::World& world) {
   const std::vector<NodeId> running = running_members(world);
   const auto commit_of = [&](NodeId node) { return world.member(node).node().commit(); };
-  if (running.empty() || std::any_of(running.begin(), running.end(),
-                                     [&](NodeId node) { return reaches_majority(world, node); }))
+  if (running.empty() ||
+      std::ranges::any_of(running, [&](NodeId node) { return reaches_majority(world, node); }))
     return std::nullopt;
-  const NodeId informed = *std::max_element(
-      running.begin(), running.end(), [&](NodeId a, NodeId b) { return commit_of(a) < commit_of(b); });
+  const NodeId informed =
+      *std::ranges::max_element(running, [&](NodeId a, NodeId b) { return commit_of(a) < commit_of(b); });
   const raft::ConfState& configuration = world.member(informed).node().conf_state();
   const std::vector<NodeId>& voters = configuration.voters;
-  const auto up = static_cast<std::size_t>(std::count_if(
-      voters.begin(), voters.end(), [&](NodeId node) { return raft::contains(running, node); }));
+  const auto up = static_cast<std::size_t>(
+      std::ranges::count_if(voters, [&](NodeId node) { return raft::contains(running, node); }));
   const std::string count =
       configuration.voters_outgoing.empty() && 2 * up <= voters.size()
           ? text("Only ", up, " of ", voters.size(), " voters ", up == 1 ? "is" : "are", " running. ")
@@ -82,7 +82,7 @@ Line about_undecided_term(const sim::World& world, raft::Term term) {
         "election."};
   }
   if (candidates.empty() || better_logs.empty()) return std::nullopt;
-  std::sort(better_logs.begin(), better_logs.end());
+  std::ranges::sort(better_logs);
   return Told{text(world.name(candidates.front()), " cannot win term ", term, "."),
               text(listed_names(names, better_logs), better_logs.size() == 1 ? " has" : " have",
                    " a more up-to-date log, and too few other votes are left.")};

@@ -72,9 +72,7 @@ struct ListedMark {
 // Actions of one instant take place in the order of the list. So this one goes before action `precedes`, which was
 // still due, together with those that came before it in its instant.
 void insert_by_hand(ListedMark own, std::uint32_t precedes, std::vector<ListedMark>& listed) {
-  auto at = precedes == 0 ? listed.end()
-                          : std::find_if(listed.begin(), listed.end(),
-                                         [&](const ListedMark& one) { return one.number == precedes; });
+  auto at = precedes == 0 ? listed.end() : std::ranges::find(listed, precedes, &ListedMark::number);
   for (auto later = at; later != listed.end(); ++later) {
     const Action& action = later->mark.action;
     const bool has_place = action.when ? action.follows.has_value() : action.at_us == own.mark.time_us;

@@ -27,13 +27,10 @@ bool may_wait(const Action& action) {
     return node == sim::kTheLeader || node == sim::kAFollower;
   };
   const sim::Command& command = action.command;
-  const auto has_one = [&](const auto& group) {
-    return std::any_of(group.begin(), group.end(), needs_leader);
-  };
+  const auto has_one = [&](const auto& group) { return std::ranges::any_of(group, needs_leader); };
   return action.when || needs_leader(command.node) || needs_leader(command.peer) ||
          command.kind == sim::Command::Kind::Reconfigure ||
-         command.kind == sim::Command::Kind::LeaveJoint ||
-         std::any_of(command.groups.begin(), command.groups.end(), has_one);
+         command.kind == sim::Command::Kind::LeaveJoint || std::ranges::any_of(command.groups, has_one);
 }
 
 // Plays until every action that may wait has taken place, or until ten election timeouts after the last timed one. The
@@ -73,9 +70,8 @@ ActionTimes times_of_actions(const Scenario& scenario, sim::TimeUs at_least_us =
 
 bool has_only_other_settings(const Scenario& earlier, const Scenario& later) {
   const auto is_kept = [](const Action& a, const Action& b) { return a.command.kind == b.command.kind; };
-  return std::equal(earlier.actions.begin(), earlier.actions.end(), later.actions.begin(),
-                    later.actions.end(), is_kept) &&
-         earlier.title == later.title && !setting_differences(earlier.cluster, later.cluster).empty();
+  return std::ranges::equal(earlier.actions, later.actions, is_kept) && earlier.title == later.title &&
+         !setting_differences(earlier.cluster, later.cluster).empty();
 }
 
 // The script as it was when its actions were last chosen.
@@ -83,10 +79,7 @@ Scenario script_as_planned(const Timeline& timeline) {
   Scenario plan = timeline.script();
   Scenario later = plan;
   const std::vector<BranchView> branches = timeline.branches();
-  const auto find = [&](BranchId id) {
-    return std::find_if(branches.begin(), branches.end(),
-                        [&](const BranchView& one) { return one.id == id; });
-  };
+  const auto find = [&](BranchId id) { return std::ranges::find(branches, id, &BranchView::id); };
   for (auto at = find(timeline.branch()); at->revised && at->parent != at->id;) {
     at = find(at->parent);
     if (at == branches.end()) break;
@@ -130,8 +123,8 @@ class ActionOrder {
     const ActionTimes times = times_of_actions(held, due_us);
 
     const std::span earlier(order_.data(), position);
-    const std::size_t last = *std::max_element(
-        earlier.begin(), earlier.end(), [&](std::size_t a, std::size_t b) { return times[a] < times[b]; });
+    const std::size_t last = *std::ranges::max_element(
+        earlier, [&](std::size_t a, std::size_t b) { return times[a] < times[b]; });
     const sim::TimeUs gap_us = planned_[later.front()].value_or(0) - planned_[last].value_or(0);
     const sim::TimeUs last_us = times[last].value_or(0);
     const sim::TimeUs by_us = last_us + std::max<sim::TimeUs>(gap_us, 1000) - due_us;
@@ -153,7 +146,7 @@ std::vector<std::string> displacements_in(const Scenario& scenario) {
   const auto follows_event = [](const Action& action) {
     return action.follows && !action.follows->is_start() && action.skip.empty();
   };
-  auto left = std::count_if(scenario.actions.begin(), scenario.actions.end(), follows_event);
+  auto left = std::ranges::count_if(scenario.actions, follows_event);
   if (left == 0) return {};
   Run run(std::make_shared<const Scenario>(scenario));
   run.stop_telling();
@@ -175,8 +168,7 @@ std::string displacement_warning(const Scenario& script, const Scenario& changed
   std::vector<std::string> fresh = displacements_in(changed);
   if (fresh.empty()) return {};
   for (const std::string& old : displacements_in(script)) {
-    if (const auto same = std::find(fresh.begin(), fresh.end(), old); same != fresh.end())
-      fresh.erase(same);
+    if (const auto same = std::ranges::find(fresh, old); same != fresh.end()) fresh.erase(same);
   }
   return fresh.empty() ? ""
                        : fresh.front() + (fresh.size() > 1 ? "; the story names more such actions" : "");
@@ -184,7 +176,7 @@ std::string displacement_warning(const Scenario& script, const Scenario& changed
 
 void keep_action_order(const Timeline& timeline, Scenario& changed) {
   std::vector<Action>& actions = changed.actions;
-  if (std::none_of(actions.begin(), actions.end(), may_wait)) return;
+  if (std::ranges::none_of(actions, may_wait)) return;
   ActionTimes times = times_of_actions(changed);
   // A change that delays no action must not move any, whatever earlier branches have planned.
   if (times == times_of_actions(timeline.script())) return;

@@ -92,8 +92,7 @@ void ActionTracker::plan(std::size_t action, const sim::Command& command) {
 
 std::string ActionTracker::why_unused(const sim::World& world, std::size_t action) const {
   if (!world.config().has("disk_faults_must_happen")) return {};
-  const auto fault = std::find_if(disk_faults_.begin(), disk_faults_.end(),
-                                  [&](const DiskFault& planned) { return planned.action == action; });
+  const auto fault = std::ranges::find(disk_faults_, action, &DiskFault::action);
   if (fault == disk_faults_.end()) return {};
   if (kind_of_action(*scenario_, action) == Act::TearWrite) {
     return world.name(fault->node) + (!world.tears_next_write(fault->node) ? " stopped without a torn entry"

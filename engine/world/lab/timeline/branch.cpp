@@ -174,10 +174,9 @@ bool plays_the_same(const Branch& a, const Branch& b) {
 const Scenario& TimelineState::scenario() const { return *branches[branch]->scenario; }
 
 bool TimelineState::has_same_branches(const TimelineState& other) const {
-  return std::equal(branches.begin(), branches.end(), other.branches.begin(), other.branches.end(),
-                    [](const auto& a, const auto& b) {
-                      return a == b || (plays_the_same(*a, *b) && a->view.name == b->view.name);
-                    });
+  return std::ranges::equal(branches, other.branches, [](const auto& a, const auto& b) {
+    return a == b || (plays_the_same(*a, *b) && a->view.name == b->view.name);
+  });
 }
 
 sim::TimeUs TimelineState::simulated_us() const {

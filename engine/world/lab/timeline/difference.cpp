@@ -104,7 +104,7 @@ Milestones take_milestones_at(sim::TimeUs time_us, std::deque<Milestone>& pendin
 void remove_shared_milestones(Milestones& a, Milestones& b) {
   Milestones only_a;
   for (Milestone& one : a) {
-    const auto same = std::find_if(b.begin(), b.end(), [&](const Milestone& other) {
+    const auto same = std::ranges::find_if(b, [&](const Milestone& other) {
       return one.subject == other.subject && one.predicate == other.predicate;
     });
     if (same == b.end()) {
@@ -118,8 +118,7 @@ void remove_shared_milestones(Milestones& a, Milestones& b) {
 
 // Returns null if there is none.
 const Milestone* foremost_milestone(const Milestones& all) {
-  const auto first = std::min_element(
-      all.begin(), all.end(), [](const Milestone& a, const Milestone& b) { return a.topic < b.topic; });
+  const auto first = std::ranges::min_element(all, {}, &Milestone::topic);
   return first == all.end() ? nullptr : &*first;
 }
 

@@ -19,9 +19,8 @@ std::uint32_t servers_reached_by(const sim::World& world, raft::NodeId leader) {
 
 bool suffice_to_commit(const sim::World& world, raft::NodeId leader, std::uint32_t reached) {
   const auto suffice = [&](const std::vector<raft::NodeId>& voters) {
-    const auto count = std::count_if(voters.begin(), voters.end(), [&](raft::NodeId voter) {
-      return (reached >> voter.value() & 1U) != 0;
-    });
+    const auto count = std::ranges::count_if(
+        voters, [&](raft::NodeId voter) { return (reached >> voter.value() & 1U) != 0; });
     return voters.empty() || static_cast<std::size_t>(count) >=
                                  quorum_for(raft::Condition::MayCommit, world.config(), voters.size());
   };
@@ -39,11 +38,10 @@ void note_leader(const sim::World& world, std::vector<LeaderChange>& changes) {
     now.reached = servers_reached_by(world, now.leader);
   }
   const bool is_same = last.leader == now.leader && last.term == now.term;
-  const bool changes_members =
-      std::any_of(world.events().begin(), world.events().end(), [](const sim::Event& event) {
-        return event.kind == sim::Event::Kind::Raft &&
-               event.raft.kind == raft::Event::Kind::ConfigurationChanged;
-      });
+  const bool changes_members = std::ranges::any_of(world.events(), [](const sim::Event& event) {
+    return event.kind == sim::Event::Kind::Raft &&
+           event.raft.kind == raft::Event::Kind::ConfigurationChanged;
+  });
   if (is_same && last.reached == now.reached && !changes_members) return;
   now.can_commit = now.leader != raft::kNone && suffice_to_commit(world, now.leader, now.reached);
   if (!is_same || last.can_commit != now.can_commit) {

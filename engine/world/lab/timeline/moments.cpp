@@ -47,9 +47,8 @@ std::optional<Moments> Moments::edited(std::shared_ptr<const Scenario> scenario)
   const std::vector<NamedMoment>& before = scenario_->moments;
   Moments now(std::move(scenario));
   for (const Waiting& triggered : std::exchange(now.waiting_, {})) {
-    const auto same = std::find_if(before.begin(), before.end(), [&](const NamedMoment& old) {
-      return has_same_trigger(old, now.named(triggered.number));
-    });
+    const auto same = std::ranges::find_if(
+        before, [&](const NamedMoment& old) { return has_same_trigger(old, now.named(triggered.number)); });
     if (same == before.end()) return std::nullopt;
     const auto number = static_cast<std::size_t>(same - before.begin());
     if (left(number) > 0) now.waiting_.push_back({triggered.number, left(number)});
@@ -68,7 +67,7 @@ void Moments::put(const MomentPlace& place) {
     return std::tuple(a.time_us, a.event == 0, a.event, !a.follows, a.number) <
            std::tuple(b.time_us, b.event == 0, b.event, !b.follows, b.number);
   };
-  places_.insert(std::upper_bound(places_.begin(), places_.end(), place, comes_before), place);
+  places_.insert(std::ranges::upper_bound(places_, place, comes_before), place);
 }
 
 void Moments::look(const sim::World& world) {
@@ -79,9 +78,9 @@ void Moments::look(const sim::World& world) {
     const bool at_once = moment.at_us == 0;
     put({waiting.number, world.now_us() + moment.at_us, at_once ? world.moments() : 0});
   }
-  waiting_.erase(
-      std::remove_if(waiting_.begin(), waiting_.end(), [](const Waiting& w) { return w.left == 0; }),
-      waiting_.end());
+  std::erase_if(
+
+      waiting_, [](const Waiting& w) { return w.left == 0; });
 }
 
 std::uint32_t Moments::left(std::size_t number) const {

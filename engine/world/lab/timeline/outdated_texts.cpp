@@ -20,8 +20,7 @@ class RunChange {
  public:
   // `acts`: what was done in the run of `played`.
   RunChange(const Scenario& original, const Scenario& played, const Journal& acts) : original_(original) {
-    const auto by_hand =
-        std::find_if(acts.begin(), acts.end(), [](const JournalItem& act) { return act.action == 0; });
+    const auto by_hand = std::ranges::find(acts, 0, &JournalItem::action);
     if (by_hand != acts.end()) since_us_ = by_hand->time_us;
     if (&played != &original && !has_same_script(played, original)) since_us_ = -1;
   }
@@ -32,7 +31,7 @@ class RunChange {
       return is_same_text(one.say, moment.say, kMaxMomentText);
     };
     return since_us_ < time_us && !moment.say.starts_with(kOutdatedWarning) &&
-           std::any_of(original_.moments.begin(), original_.moments.end(), is_same);
+           std::ranges::any_of(original_.moments, is_same);
   }
 
   // `places`: the moments whose time is known. The others are still to come.

@@ -62,7 +62,7 @@ using BoundCounts = std::map<std::string, std::map<Reading, std::size_t>>;
 Placement place_predicate(const Predicate& predicate, const BoundCounts& counts) {
   const std::vector<Predicate::Bound> bounds = predicate.bounds();
   if (bounds.empty()) return {};
-  const auto rarest = std::min_element(bounds.begin(), bounds.end(), [&](const auto& a, const auto& b) {
+  const auto rarest = std::ranges::min_element(bounds, [&](const auto& a, const auto& b) {
     const auto& of_a = counts.at(a.quantity);
     const auto& of_b = counts.at(b.quantity);
     return std::pair(of_a.at(a.limit), of_b.size()) < std::pair(of_b.at(b.limit), of_a.size());
@@ -133,7 +133,7 @@ PendingTriggers::PendingTriggers(const Scenario& scenario) {
 void PendingTriggers::collect_reached(std::size_t queue, const Reading& reading,
                                       std::vector<std::uint32_t>& due) const {
   const std::vector<std::uint32_t>& actions = queues_[queue].actions;
-  auto at = std::partition_point(actions.begin(), actions.end(), [&](std::uint32_t action) {
+  auto at = std::ranges::partition_point(actions, [&](std::uint32_t action) {
     return index_->is_later(queue, index_->limit_of[action], reading);
   });
   const bool only_equal = index_->watched[queue].relation == Relation::Equal;
@@ -145,7 +145,7 @@ void PendingTriggers::collect(std::size_t queue, const sim::World& world, std::v
   const Watched& watched = index_->watched[queue];
   Queue& waiting = queues_[queue];
   if (watched.kind == Watched::Kind::Nothing) {
-    due.insert(due.end(), waiting.actions.begin(), waiting.actions.end());
+    due.append_range(waiting.actions);
     return;
   }
   if (watched.bound) {
@@ -186,7 +186,7 @@ std::vector<FiredTrigger> PendingTriggers::pull(const sim::World& world) {
   wake_queues(world);
   std::vector<std::uint32_t> due;
   for (const std::size_t queue : awake_) collect(queue, world, due);
-  std::sort(due.begin(), due.end());
+  std::ranges::sort(due);
   due.erase(std::unique(due.begin(), due.end()), due.end());
   tries_ += awake_.size() + due.size();
   std::vector<FiredTrigger> fired;

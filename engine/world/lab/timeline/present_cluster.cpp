@@ -14,9 +14,8 @@ namespace {
 
 bool servers_agree(const sim::WorldConfig& a, const sim::WorldConfig& b) {
   const auto fields = sim::settings();
-  return std::all_of(fields.begin(), fields.end(), [&](const sim::Setting& field) {
-    return !field.of_member || field.get(a) == field.get(b);
-  });
+  return std::ranges::all_of(
+      fields, [&](const sim::Setting& field) { return !field.of_member || field.get(a) == field.get(b); });
 }
 
 // Gives the cluster these servers' own settings. If they all agree, their settings become those of the cluster.
@@ -30,8 +29,7 @@ void set_own_settings(std::vector<sim::WorldConfig> own, sim::WorldConfig& clust
     }
     return merged;
   };
-  if (std::all_of(own.begin(), own.end(),
-                  [&](const auto& one) { return servers_agree(one, own.front()); })) {
+  if (std::ranges::all_of(own, [&](const auto& one) { return servers_agree(one, own.front()); })) {
     cluster = with_settings_of(own.front());
     return;
   }
@@ -69,7 +67,7 @@ sim::Sites sites_of_servers(const sim::Sites& sites, const std::vector<raft::Nod
   sim::Sites::Table table;
   std::vector<std::size_t> used;
   const auto number_of = [&](std::size_t site) {
-    const auto at = static_cast<std::size_t>(std::find(used.begin(), used.end(), site) - used.begin());
+    const auto at = static_cast<std::size_t>(std::ranges::find(used, site) - used.begin());
     if (at == used.size()) used.push_back(site);
     return at;
   };
@@ -108,8 +106,7 @@ void keep_servers(const std::vector<raft::NodeId>& servers, sim::WorldConfig& cl
   }
   cluster.logs = values_of_servers(cluster.logs, servers, {});
   if (!cluster.terms.empty())
-    cluster.terms = values_of_servers(cluster.terms, servers,
-                                      *std::max_element(cluster.terms.begin(), cluster.terms.end()));
+    cluster.terms = values_of_servers(cluster.terms, servers, *std::ranges::max_element(cluster.terms));
   set_own_settings(values_of_servers(cluster.own, servers, cluster), cluster);
 }
 
@@ -140,7 +137,7 @@ sim::WorldConfig cluster_now(const Timeline& timeline) {
     servers.push_back(node);
   }
   const auto is_same = [](const std::vector<raft::NodeId>& a, const std::vector<raft::NodeId>& b) {
-    return std::is_permutation(a.begin(), a.end(), b.begin(), b.end());
+    return std::ranges::is_permutation(a, b);
   };
   if (servers.size() == now.members && is_same(learners, now.learners) && is_same(spares, now.spares))
     return now;
@@ -157,9 +154,8 @@ bool is_same_cluster(const sim::WorldConfig& a, const sim::WorldConfig& b) {
                                   ? a.sites.empty() == b.sites.empty()
                                   : a.sites.table().names == b.sites.table().names &&
                                         a.sites.table().of_servers == b.sites.table().of_servers;
-  return std::all_of(fields.begin(), fields.end(), agree) && a.learners == b.learners &&
-         a.spares == b.spares && a.names == b.names && has_same_sites &&
-         std::equal(a.own.begin(), a.own.end(), b.own.begin(), b.own.end(), servers_agree);
+  return std::ranges::all_of(fields, agree) && a.learners == b.learners && a.spares == b.spares &&
+         a.names == b.names && has_same_sites && std::ranges::equal(a.own, b.own, servers_agree);
 }
 
 }  // namespace raftarium::lab

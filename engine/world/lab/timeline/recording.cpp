@@ -16,9 +16,9 @@ Scenario Timeline::recording(bool trail) const {
   Scenario out = scenario();
   out.expectations.clear();  // they are about the scenario, not about this session
   out.duration_us = std::max(out.duration_us, world().now_us());
-  out.actions.erase(std::remove_if(out.actions.begin(), out.actions.end(),
-                                   [](const Action& action) { return action.step.has_value(); }),
-                    out.actions.end());
+  std::erase_if(
+
+      out.actions, [](const Action& action) { return action.step.has_value(); });
   Journal past;
   for (const JournalItem& item : journal()) {
     if (item.step >= world().steps()) break;

@@ -38,9 +38,12 @@ class Records {
     Iterator& operator-=(std::ptrdiff_t count) { return *this += -count; }
     Iterator& operator++() { return *this += 1; }
     Iterator& operator--() { return *this -= 1; }
+    Iterator operator++(int) { return std::exchange(*this, *this + 1); }
+    Iterator operator--(int) { return std::exchange(*this, *this - 1); }
+    friend Iterator operator+(std::ptrdiff_t count, const Iterator& it) { return it + count; }
     std::ptrdiff_t operator-(const Iterator& other) const { return at_ - other.at_; }
     bool operator==(const Iterator& other) const { return at_ == other.at_; }
-    bool operator<(const Iterator& other) const { return at_ < other.at_; }
+    auto operator<=>(const Iterator& other) const { return at_ <=> other.at_; }
 
    private:
     const Items* items_ = nullptr;
@@ -62,7 +65,7 @@ class Records {
   template <class IsPast>
   Records take_while(const IsPast& is_past) const {
     Records past = *this;
-    past.to_ = from_ + static_cast<std::size_t>(std::partition_point(begin(), end(), is_past) - begin());
+    past.to_ = from_ + static_cast<std::size_t>(std::ranges::partition_point(*this, is_past) - begin());
     return past;
   }
   // At most that many.

@@ -69,12 +69,12 @@ base::Result<ChangedScenario> with_given_settings(Scenario scenario, const Given
   std::vector<std::string> warnings = std::move(resolved->warnings);
   if (const auto preset = preset_named(given.preset); preset && *(*preset)->caveat != '\0')
     warnings.emplace_back((*preset)->caveat);
-  changed.warnings.insert(changed.warnings.end(), warnings.begin(), warnings.end());
+  changed.warnings.append_range(warnings);
   for (const SettingWarning& warning : setting_warnings(changed.cluster))
     warnings.push_back(warning.name + ": " + warning.text);
   const auto overridden = check_against_actions(changed, *changes);
   if (!overridden) return overridden.error();
-  warnings.insert(warnings.end(), overridden->begin(), overridden->end());
+  warnings.append_range(*overridden);
   if (setting_differences(scenario.cluster, changed.cluster).empty())
     return ChangedScenario{std::move(scenario), std::move(warnings), *overridden};
 

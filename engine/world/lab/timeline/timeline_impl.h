@@ -149,9 +149,9 @@ struct Timeline::Impl {
   void note_recent(Branch& b) const {
     if (b.recent.size() >= 2) {
       const auto older = b.recent.end() - 2;
-      const auto next_action = std::partition_point(
-          b.journal.begin(), b.journal.end(),
-          [&](const JournalItem& item) { return item.step < (*older)->world().steps(); });
+      const auto next_action = std::ranges::partition_point(
+
+          b.journal, [&](const JournalItem& item) { return item.step < (*older)->world().steps(); });
       if (next_action == b.journal.end() || next_action->step >= b.recent.back()->world().steps())
         b.recent.erase(older);
     }

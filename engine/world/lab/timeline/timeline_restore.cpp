@@ -36,7 +36,7 @@ Resumable<> Timeline::restore(KeptBranches kept) {
       if (!branch.scenario) co_await i.fork_again(branch.acts.front());
     }
     i.here().view.name = branch.name;
-    i.here().journal.insert(i.here().journal.end(), branch.acts.begin(), branch.acts.end());
+    i.here().journal.append_range(branch.acts);
     i.load([](const sim::World&) { return true; });
     co_await i.advance_while(
         [&i, &branch] { return i.world().moments() < branch.end_event && i.has_step_by(branch.end_us); });

@@ -11,10 +11,8 @@ namespace {
 
 bool names_a_follower(const Command& command) {
   return command.node == kAFollower || command.peer == kAFollower ||
-         std::any_of(command.changes.begin(), command.changes.end(),
-                     [](const Change& change) { return change.node == kAFollower; }) ||
-         std::any_of(command.groups.begin(), command.groups.end(),
-                     [](const auto& group) { return contains(group, kAFollower); });
+         std::ranges::contains(command.changes, kAFollower, &Change::node) ||
+         std::ranges::any_of(command.groups, [](const auto& group) { return contains(group, kAFollower); });
 }
 
 }  // namespace

@@ -34,13 +34,13 @@ bool has_term_columns(const TextRow& row, const Header& header) {
   if (header.indexes.size() < 2) return false;
   std::string text = lower_case(row.source);
   std::erase(text, ' ');
-  return std::all_of(header.indexes.begin(), header.indexes.end(),
-                     [&](std::uint64_t index) { return text.contains("term" + std::to_string(index)); });
+  return std::ranges::all_of(
+      header.indexes, [&](std::uint64_t index) { return text.contains("term" + std::to_string(index)); });
 }
 
 bool has_falling_terms(const ServerRow& server) {
   const auto& entries = server.parsed.entries;
-  return std::adjacent_find(entries.begin(), entries.end(), [](const auto& entry, const auto& next) {
+  return std::ranges::adjacent_find(entries, [](const auto& entry, const auto& next) {
            return next.term > 0U && next.term < entry.term;
          }) != entries.end();
 }
@@ -82,8 +82,8 @@ base::Status check_crash(Sheet& sheet, std::size_t at, const std::vector<ServerR
         at,
         "cannot ignore a crash. Mark it in the server's row, such as \"S1: 1 1 2 (crashed)\", or remove this line");
   const auto is_down = [](const ServerRow& server) { return server.parsed.crashed; };
-  if (is_named || (mentions(text, " leader ") && !mentions(text, " write ") &&
-                   std::none_of(servers.begin(), servers.end(), is_down)))
+  if (is_named ||
+      (mentions(text, " leader ") && !mentions(text, " write ") && std::ranges::none_of(servers, is_down)))
     sheet.assume("Only servers with (crashed) after their log are down, despite " + sheet.place(at) + ".");
   return {};
 }
@@ -100,9 +100,8 @@ bool joins_names(const std::string& name, const std::vector<ServerRow>& servers)
     const auto is_unlike = [&](const ServerRow& other) {
       return other.parsed.label.series == first || !has_any(other.parsed.label.name, "-_");
     };
-    if (!first.empty() &&
-        (last == first || (last.size() == 1 && first.ends_with(last) &&
-                           (last != "1" || std::any_of(servers.begin(), servers.end(), is_unlike)))))
+    if (!first.empty() && (last == first || (last.size() == 1 && first.ends_with(last) &&
+                                             (last != "1" || std::ranges::any_of(servers, is_unlike)))))
       return true;
   }
   return false;
@@ -112,9 +111,9 @@ bool joins_names(const std::string& name, const std::vector<ServerRow>& servers)
 bool joins_letters(const std::string& word, const std::vector<ServerRow>& servers) {
   const auto has_small_letter = [](const ServerRow& one) { return one.parsed.label.series == "a"; };
   const std::string_view alphabet =
-      std::any_of(servers.begin(), servers.end(), has_small_letter) ? "abcdefghijklmno" : "ABCDEFGHIJKLMNO";
+      std::ranges::any_of(servers, has_small_letter) ? "abcdefghijklmno" : "ABCDEFGHIJKLMNO";
   return word.size() > 1 && consists_of(word, alphabet.substr(0, servers.size() - 1 + word.size())) &&
-         std::adjacent_find(word.begin(), word.end(), std::greater_equal()) == word.end();
+         std::ranges::adjacent_find(word, std::greater_equal()) == word.end();
 }
 
 // "Two followers", "Others", "alice bob", "AB"; not "followers (a)", where the plural heads several rows.
@@ -146,7 +145,7 @@ base::Status check_caveats(Sheet& sheet, const Header& header, const std::vector
     return sheet.error(header.row.value_or(servers[0].row),
                        expected("whole logs, with the term of each entry", sheet.log_heading));
   if (header.row && has_term_columns(sheet.rows[*header.row], header)) {
-    if (std::any_of(servers.begin(), servers.end(), has_falling_terms))
+    if (std::ranges::any_of(servers, has_falling_terms))
       return sheet.error(*header.row, "expected a column for each index, got one for each term");
     sheet.assume("The numbers in the header are indexes, and each cell is a term, not a count of entries.");
   }
@@ -156,8 +155,7 @@ base::Status check_caveats(Sheet& sheet, const Header& header, const std::vector
         " are a title, so all numbers are entries. If they are headings, put commas between the columns.");
   for (std::size_t at = 0; at < sheet.rows.size(); ++at) {
     const std::string& text = sheet.rows[at].source;
-    const auto server =
-        std::find_if(servers.begin(), servers.end(), [&](const ServerRow& one) { return one.row == at; });
+    const auto server = std::ranges::find(servers, at, &ServerRow::row);
     if (mentions(text, " partition partitioned isolated unreachable disconnected connected communicate "))
       sheet.assume("There is no partition: all running servers can reach each other.");
     if (server != servers.end()) {

@@ -67,8 +67,8 @@ TextEntry entry_of_fields(const std::string& inside, std::string text) {
 }
 
 bool has_term(const TextEntry& entry) {
-  return entry.term || std::any_of(entry.fields.begin(), entry.fields.end(),
-                                   [](const auto& field) { return number_in(field).has_value(); });
+  return entry.term ||
+         std::ranges::any_of(entry.fields, [](const auto& field) { return number_in(field).has_value(); });
 }
 
 bool tells_state(const Token& token) {
@@ -81,7 +81,7 @@ bool can_be_pair(const Token& token) {
   if (!token.is_group()) return false;
   const Tokens inner(token.text);
   const TextEntry entry = entry_of_fields(token.text, "");
-  return std::none_of(inner.begin(), inner.end(), tells_state) && has_term(entry) &&
+  return std::ranges::none_of(inner, tells_state) && has_term(entry) &&
          (entry.fields.size() > 1 || entry.index || !entry.command.empty());
 }
 
@@ -116,9 +116,8 @@ class RowReader {
 
   ParsedRow read() {
     const Tokens first(text_.cells[0]);
-    const bool is_numbered =
-        first[0].is_term() ? style_.has_number_labels
-                           : std::count(style_.numbered.begin(), style_.numbered.end(), first[0].text) > 0;
+    const bool is_numbered = first[0].is_term() ? style_.has_number_labels
+                                                : std::ranges::contains(style_.numbered, first[0].text);
     const bool is_whole_cell = text_.separator != ' ' && style_.has_label_column;
     if (!style_.begins_with_entry || !is_term_with_command(first, 0))
       row_.label =
@@ -152,14 +151,14 @@ class RowReader {
  private:
   // A mark on only some entries says something about those: "1 1 -> 1 2" may be a log before and after a repair.
   void check_marks_between_entries() {
-    const auto entries = static_cast<std::size_t>(std::count_if(
-        row_.entries.begin(), row_.entries.end(), [](const TextEntry& entry) { return !entry.is_gap(); }));
+    const auto entries = static_cast<std::size_t>(
+        std::ranges::count_if(row_.entries, [](const TextEntry& entry) { return !entry.is_gap(); }));
     if (arrows_ > 0 && arrows_ + 1 != entries && row_.refusal.empty())
       row_.refusal =
           "expected an arrow or = between all entries or between none. Write one log, such as 1 1 2";
     if (arrows_ > 0)
       row_.assumptions.emplace_back("An arrow or = between two numbers separates two entries.");
-    if (boxes_.size() < entries) row_.signs.insert(row_.signs.end(), boxes_.begin(), boxes_.end());
+    if (boxes_.size() < entries) row_.signs.append_range(boxes_);
     if (has_bare_pairs(text_.plain)) row_.refusal = expected(kPairForm, text_.plain);
   }
 
@@ -346,8 +345,7 @@ class RowReader {
 
   void skip_mark(const Tokens& tokens, std::size_t at) {
     if (tokens[at - 1].is_name() && tokens[at - 1].meaning != Meaning::None) return;  // "log="
-    if (std::any_of(row_.entries.begin(), row_.entries.end(),
-                    [](const TextEntry& entry) { return !entry.is_gap(); })) {
+    if (!std::ranges::all_of(row_.entries, &TextEntry::is_gap)) {
       ++arrows_;
     } else if (at == 0 || tokens[at - 1].is_mark() ||
                (tokens[at - 1].is_term() && tokens[at].is_equals()) || tokens.text(at, at + 1) == ")") {
@@ -393,9 +391,8 @@ class RowReader {
     const Tokens inner(marked.empty() ? group.text : marked);
     const std::string text = tokens.text(at, at + 1);
     const bool follows_term = open_entry() != nullptr && tokens[at - 1].is_term();
-    const bool is_state = std::any_of(inner.begin(), inner.end(), [](const Token& token) {
-      return tells_state(token) || token.meaning == Meaning::Term;
-    });
+    const bool is_state = std::ranges::any_of(
+        inner, [](const Token& token) { return tells_state(token) || token.meaning == Meaning::Term; });
     const bool is_list = !inner[0].is_name() || (group.bracket != '(' && has_any(group.text, "[{("));
     if (inner.size() == 0 || meaning_of(group.text) == Meaning::Gap ||
         (is_enclosed_ && meaning_of(group.text) == Meaning::Empty))
@@ -524,8 +521,8 @@ class RowReader {
     const std::string& word = tokens[at].text;
     const std::size_t cut = word.find_first_of("./");
     const std::vector<std::string> chain = cut_at(word, '-');
-    const bool is_chain = std::all_of(chain.begin(), chain.end(),
-                                      [](const auto& one) { return one.size() <= 2 && number_in(one); });
+    const bool is_chain =
+        std::ranges::all_of(chain, [](const auto& one) { return one.size() <= 2 && number_in(one); });
     if (word == "@") {
       set_term(tokens[++at].text);
     } else if (word == "?") {
@@ -586,7 +583,7 @@ bool ParsedRow::is_prose() const {
   if (label.words > 2 && label.mark == 0) return true;
   if (entries.size() < 2) return !entries.empty() && is_bare(entries[0]);
   return std::any_of(entries.begin(), entries.end() - 1, is_bare) &&
-         std::any_of(entries.begin(), entries.end(), lacks_word);
+         std::ranges::any_of(entries, lacks_word);
 }
 
 bool can_be_command(std::string_view text) {
@@ -661,7 +658,7 @@ Style style_of(const std::vector<TextRow>& rows) {
     }
   }
   style.has_number_labels = has_lists && numbers.size() > 1 && counts_up(numbers);
-  std::sort(beginnings.begin(), beginnings.end());
+  std::ranges::sort(beginnings);
   for (auto from = beginnings.begin(); from != beginnings.end();) {
     const auto to =
         std::find_if(from, beginnings.end(), [&](const auto& one) { return one.first != from->first; });
@@ -669,7 +666,7 @@ Style style_of(const std::vector<TextRow>& rows) {
     from = to;
   }
   // A name alone in its cell shows that the 1 of "Follower 1,1,3" is no entry, unlike that of "A 1,1,3".
-  style.has_label_column = std::any_of(rows.begin(), rows.end(), [](const TextRow& row) {
+  style.has_label_column = std::ranges::any_of(rows, [](const TextRow& row) {
     const Tokens first(row.cells[0]);
     return row.cells.size() > 1 && first.size() == 1 && first[0].is_name() && term_in(row.cells[1]);
   });

@@ -63,7 +63,7 @@ EntryRun run_of_words(const Tokens& tokens, std::size_t at) {
     } else if (is_like_entry(token)) {
       const bool counts = is_counted_word(tokens[at + 1]);
       if (run.entries > 0 && counts && (is_apart || token.separators > 0)) break;  // "Quiz 2, 10 points"
-      run.entries += std::count(token.text.begin(), token.text.end(), '-') > 1 ? 2 : 1;  // "1-1-2"
+      run.entries += std::ranges::count(token.text, '-') > 1 ? 2 : 1;              // "1-1-2"
       run.is_count = counts && run.entries == 1;
       run.end = at + 1;
       is_apart = token.text.ends_with('.');
@@ -138,7 +138,7 @@ class DiscardChecker {
     Texts emphasis;
     const std::string plain = without_markup(discard.text, emphasis);
     const Tokens tokens(plain.empty() ? discard.text : plain);
-    const bool tells_state = std::any_of(tokens.begin(), tokens.end(), [](const Token& token) {
+    const bool tells_state = std::ranges::any_of(tokens, [](const Token& token) {
       return means(token.text, {Meaning::Role, Meaning::Crashed, Meaning::Variable});
     });
     if (discard.place == Place::InEntry && !tells_state) return true;
@@ -152,8 +152,8 @@ class DiscardChecker {
                               marks_.contains('\0') && is_term_of_table(tokens[1]);
     // Among logs without names, any line of numbers and signs may be one, except a date or "2/7". So may a
     // line with numbers whose bracket is never closed.
-    const auto numbers = std::count_if(tokens.begin(), tokens.end(),
-                                       [](const Token& token) { return has_any(token.text, kDigits); });
+    const auto numbers =
+        std::ranges::count_if(tokens, [](const Token& token) { return has_any(token.text, kDigits); });
     const bool is_all_signs = (numbers > 1 ? !has_word(plain) : !has_letter(plain)) &&
                               !has_any(plain, "/") && !is_time_stamp(plain);
     const bool is_unclosed = has_any(plain, "([{") && !has_any(plain, ")]}");
@@ -297,8 +297,7 @@ class DiscardChecker {
       const auto is_owner = [&](const Token& token) { return token.text == owner.word; };
       return owner.subject == Subject::UnknownWord &&
              (owner.mark == ':' ||
-              (has_free_names_ &&
-               (run.entries > 1 || std::count_if(tokens.begin(), tokens.end(), is_owner) == 1)));
+              (has_free_names_ && (run.entries > 1 || std::ranges::count_if(tokens, is_owner) == 1)));
     }
     if (run.entries > 1) return true;
     if (owner.subject == Subject::Server) return !run.is_count || owner.is_adjacent;
@@ -347,23 +346,23 @@ bool is_column(const std::string& key, const std::vector<ServerRow>& servers) {
     const Tokens tokens(remark.text);
     return tokens[0].text == key && tokens[1].is_mark();
   };
-  return servers.size() > 1 && std::all_of(servers.begin(), servers.end(), [&](const ServerRow& server) {
-           return std::any_of(server.parsed.remarks.begin(), server.parsed.remarks.end(), is_field);
+  return servers.size() > 1 && std::ranges::all_of(servers, [&](const ServerRow& server) {
+           return std::ranges::any_of(server.parsed.remarks, is_field);
          });
 }
 
 // Whether the text is only data for this key: numbers, servers, or signs for "none". Other words are free text.
 bool is_value(const std::string& key, std::string text, const std::vector<ServerRow>& servers) {
   if (mentions(key, kNamedValues) && !has_any(text, " ")) return true;
-  std::replace_if(text.begin(), text.end(), [](char c) { return has_any("()[]{}:=;/", {&c, 1}); }, ' ');
+  std::ranges::replace_if(text, [](char c) { return has_any("()[]{}:=;/", {&c, 1}); }, ' ');
   const Tokens tokens(text);
-  return std::all_of(tokens.begin(), tokens.end(), [&](const Token& token) {
+  return std::ranges::all_of(tokens, [&](const Token& token) {
     const std::string name = label_of(Tokens(token.text), {}).name;
     const auto is_named = [&](const ServerRow& server) { return server.parsed.label.name == name; };
     return token.is_number() || means(token.text, {Meaning::Gap, Meaning::Empty, Meaning::Server}) ||
            is_among(" -1 ? n a yes no true false self ms statefollower statecandidate stateleader ",
                     token.text) ||
-           (!name.empty() && std::any_of(servers.begin(), servers.end(), is_named));
+           (!name.empty() && std::ranges::any_of(servers, is_named));
   });
 }
 
@@ -382,7 +381,7 @@ std::size_t end_of_value(const Tokens& tokens, std::size_t key, const std::vecto
 
 // No list of suspicious words could be complete, so each word must be known, and each number explained by a word.
 bool is_harmless(std::string remark, const std::vector<ServerRow>& servers) {
-  std::replace_if(remark.begin(), remark.end(), [](char c) { return has_any("()[];!", {&c, 1}); }, ' ');
+  std::ranges::replace_if(remark, [](char c) { return has_any("()[];!", {&c, 1}); }, ' ');
   const Tokens tokens(base::trimmed(remark, ". "));
   const bool counts_missing = mentions(remark, " missing behind ");
   const bool has_role = mentions(remark, " leader follower candidate ");
@@ -396,7 +395,7 @@ bool is_harmless(std::string remark, const std::vector<ServerRow>& servers) {
     } else if (means(token.text, {Meaning::Role, Meaning::Crashed}) ||
                is_among(kHarmlessWords, token.text) ||
                (counts_missing && (token.is_number() || is_among(" entry entries ", token.text))) ||
-               (at > 0 && token.is_word() && std::any_of(servers.begin(), servers.end(), is_named))) {
+               (at > 0 && token.is_word() && std::ranges::any_of(servers, is_named))) {
       ++at;
     } else {
       return false;
@@ -407,12 +406,11 @@ bool is_harmless(std::string remark, const std::vector<ServerRow>& servers) {
 
 // Whether the cells under this heading are the lengths of their rows' logs.
 bool has_lengths(const std::string& heading, const Sheet& sheet, const std::vector<ServerRow>& servers) {
-  return std::all_of(servers.begin(), servers.end(), [&](const ServerRow& server) {
-    return std::any_of(sheet.ignored_cells.begin(), sheet.ignored_cells.end(),
-                       [&](const IgnoredCell& cell) {
-                         return cell.heading == heading && cell.line == sheet.rows[server.row].line &&
-                                number_in(cell.text) == server.parsed.entries.size();
-                       });
+  return std::ranges::all_of(servers, [&](const ServerRow& server) {
+    return std::ranges::any_of(sheet.ignored_cells, [&](const IgnoredCell& cell) {
+      return cell.heading == heading && cell.line == sheet.rows[server.row].line &&
+             number_in(cell.text) == server.parsed.entries.size();
+    });
   });
 }
 
@@ -428,23 +426,20 @@ bool is_harmless(const IgnoredCell& cell, const Sheet& sheet, const std::vector<
   const auto is_filled = [&](const IgnoredCell& one) {
     return one.heading == cell.heading && !one.text.empty();
   };
-  const bool is_usual =
-      2 * std::count_if(sheet.ignored_cells.begin(), sheet.ignored_cells.end(), is_filled) >
-      std::ssize(servers);
+  const bool is_usual = 2 * std::ranges::count_if(sheet.ignored_cells, is_filled) > std::ssize(servers);
   const bool is_explained = explains_numbers(cell.heading) || !has_any(cell.text, kDigits) ||
                             (is_usual && !cell.follows_log && !mentions(cell.heading, " count times ")) ||
                             has_lengths(cell.heading, sheet, servers);
   return (is_explained && is_value(cell.heading, cell.text, servers)) ||
-         std::any_of(sheet.discards.begin(), sheet.discards.end(), is_no_row);
+         std::ranges::any_of(sheet.discards, is_no_row);
 }
 
 // The first remark of the row that is neither harmless nor in its comment.
 std::optional<std::string> doubtful_remark(const TextRow& row, const ParsedRow& parsed,
                                            const std::vector<ServerRow>& servers) {
   const Tokens tokens(row.plain);
-  const auto sign = std::find_if(tokens.begin(), tokens.end(), [](const Token& token) {
-    return token.is_word() && is_among(" # // % ", token.text);
-  });
+  const auto sign = std::ranges::find_if(
+      tokens, [](const Token& token) { return token.is_word() && is_among(" # // % ", token.text); });
   const std::string comment = sign == tokens.end() ? "" : row.plain.substr(sign->end);
   const auto is_in_comment = [&](const std::string& part) { return comment.contains(part); };
   bool in_list = false;  // each further number of "nextIndex=4 3 2" is a remark of its own
@@ -452,7 +447,7 @@ std::optional<std::string> doubtful_remark(const TextRow& row, const ParsedRow& 
     if (in_list && number_in(remark.text)) continue;
     in_list = names_progress(remark.text) || remark.text.starts_with("votes");
     const Texts parts = cut_at(remark.text, ',');
-    if (!std::all_of(parts.begin(), parts.end(), is_in_comment) && !is_harmless(remark.text, servers))
+    if (!std::ranges::all_of(parts, is_in_comment) && !is_harmless(remark.text, servers))
       return remark.text;
   }
   return std::nullopt;
@@ -483,8 +478,8 @@ bool counts_more_entries(const Discard& discard, const Sheet& sheet,
   const auto is_there = [&](const ServerRow& server) {
     return sheet.rows[server.row].line == discard.line;
   };
-  const bool is_about_any = std::none_of(servers.begin(), servers.end(), is_there);
-  return std::none_of(servers.begin(), servers.end(), [&](const ServerRow& server) {
+  const bool is_about_any = std::ranges::none_of(servers, is_there);
+  return std::ranges::none_of(servers, [&](const ServerRow& server) {
     return (is_about_any || is_there(server)) &&
            (server.parsed.unknown || server.parsed.entries.size() >= claimed);
   });
@@ -492,7 +487,7 @@ bool counts_more_entries(const Discard& discard, const Sheet& sheet,
 
 // Whether a remark has a word for a crash, and neither denies it nor tells of a later restart.
 bool tells_crash(std::string remark) {
-  std::replace_if(remark.begin(), remark.end(), std::not_fn(is_letter), ' ');
+  std::ranges::replace_if(remark, std::not_fn(is_letter), ' ');
   bool is_down = false;
   std::string before;
   for (const std::string& word : base::words_in(remark)) {
@@ -547,7 +542,7 @@ base::Status check_discards(Sheet& sheet, const std::vector<ServerRow>& servers)
     }
     // If the servers are columns, they share their line, and a crash may have been read for another one.
     const std::size_t line = sheet.rows[row].line;
-    const bool has_crash = std::any_of(servers.begin(), servers.end(), [&](const ServerRow& other) {
+    const bool has_crash = std::ranges::any_of(servers, [&](const ServerRow& other) {
       return other.parsed.crashed && sheet.rows[other.row].line == line;
     });
     for (const IgnoredCell& cell : sheet.ignored_cells) {

@@ -35,7 +35,7 @@ void drop_first_entries(ServerRows& servers) {
 
 bool has_list(const ServerRow& server) {
   const std::vector<TextEntry>& entries = server.parsed.entries;
-  return std::adjacent_find(entries.begin(), entries.end(), [](const TextEntry& a, const TextEntry& b) {
+  return std::ranges::adjacent_find(entries, [](const TextEntry& a, const TextEntry& b) {
            return a.run == b.run;
          }) != entries.end();
 }
@@ -95,12 +95,12 @@ base::Status settle_gaps(Sheet& sheet, const Header& header, ServerRows& servers
     sheet.assume("The gap after each name is not a hole. Write _ for one.");
   }
   drop_spacing(sheet, header, servers);
-  const bool has_lists = std::any_of(servers.begin(), servers.end(), has_list);
+  const bool has_lists = std::ranges::any_of(servers, has_list);
   for (ServerRow& server : servers) {
     std::vector<TextEntry>& entries = server.parsed.entries;
     if (has_lists && sheet.rows[server.row].separator == '\t')  // those tabs only align the logs
       std::erase_if(entries, [](const TextEntry& entry) { return entry.text.empty(); });
-    if (std::any_of(entries.begin(), entries.end(), [&](const TextEntry& entry) {
+    if (std::ranges::any_of(entries, [&](const TextEntry& entry) {
           return entry.is_gap() ? entry.text != "_" : entry.term == 0U && &entry != entries.data();
         }))
       sheet.assume("The gap or 0 in " + sheet.place(server.row) + " is a hole in the log.");
@@ -168,8 +168,8 @@ Texts stated_parts(const Sheet& sheet) {
       if (has_any(word, "(")) word.erase(0, word.find('('));
       std::string inside(base::trimmed(word, "()[]<>.,:"));
       if (has_any(inside, ",") && !has_any(word.substr(0, 1), kOpeningBrackets)) continue;
-      std::replace(inside.begin(), inside.end(), ':', ',');
-      if (word.starts_with('(')) std::replace(inside.begin(), inside.end(), '/', ',');
+      std::ranges::replace(inside, ':', ',');
+      if (word.starts_with('(')) std::ranges::replace(inside, '/', ',');
       Texts parts = cut_at(inside, ',');
       if (parts.size() > 1 && !has_any(inside, kDigits) && position_of(Meaning::Term, parts)) return parts;
     }
@@ -198,8 +198,7 @@ base::Status settle_pairs(Sheet& sheet, ServerRows& servers) {
                                    [](const TextEntry& entry) { return !entry.fields.empty(); });
     if (pair == entries.rend()) continue;
     if (consists_of(pair->text, "0123456789.:/, ") &&
-        std::any_of(entries.begin(), entries.end(),
-                    [](const TextEntry& entry) { return entry.term.has_value(); }))
+        std::ranges::any_of(entries, [](const TextEntry& entry) { return entry.term.has_value(); }))
       return sheet.error(server.row, expected(kEntryForms, pair->text));
     if (!example.empty()) continue;
     example = pair->text;
@@ -222,10 +221,9 @@ base::Status settle_pairs(Sheet& sheet, ServerRows& servers) {
   }
   const bool has_choice = numbers.size() > 1;
   std::optional<std::size_t> index;
-  const auto counter =
-      std::min_element(numbers.begin(), numbers.end(), [](const PairField& a, const PairField& b) {
-        return a.first.value_or(kMaxTerm) < b.first.value_or(kMaxTerm);
-      });
+  const auto counter = std::ranges::min_element(numbers, [](const PairField& a, const PairField& b) {
+    return a.first.value_or(kMaxTerm) < b.first.value_or(kMaxTerm);
+  });
   // In "{1 101} {2 205}" and "1:100, 2:101" the terms happen to count up, and the large numbers are commands.
   constexpr std::uint64_t kLarge = 100;
   const bool has_values =
@@ -252,10 +250,10 @@ base::Status settle_pairs(Sheet& sheet, ServerRows& servers) {
             "a term with an index that counts up, or with a command that cannot be a term, as in 1:x=5",
             server == nullptr ? example : server->parsed.entries[at].text));
   }
-  const std::size_t term =
-      std::min_element(numbers.begin(), numbers.end(), [](const PairField& a, const PairField& b) {
-        return a.highest < b.highest;
-      })->position;
+  const std::size_t term = std::ranges::min_element(
+
+                               numbers, {}, &PairField::highest)
+                               ->position;
   if (has_choice) {
     sheet.assume(base::text("In \"", excerpt(example), "\", the ", kOrdinals[term], " part is the term",
                             index
@@ -313,9 +311,8 @@ base::Status settle_commands(const Sheet& sheet, ServerRows& servers) {
   });
   for (ServerRow& server : servers) {
     std::vector<TextEntry>& entries = server.parsed.entries;
-    const bool all_have = std::none_of(entries.begin(), entries.end(), [](const TextEntry& entry) {
-      return entry.term && entry.command.empty();
-    });
+    const bool all_have = std::ranges::none_of(
+        entries, [](const TextEntry& entry) { return entry.term && entry.command.empty(); });
     for (TextEntry& entry : entries) {
       if (entry.bond == TextEntry::Bond::Certain || (has_commands && all_have)) continue;
       if (entry.bond == TextEntry::Bond::BareWord &&
@@ -340,11 +337,10 @@ base::Status doubt_counting_terms(Sheet& sheet, const Header& header, const Serv
     const auto is_clear = [](const TextEntry& entry) {
       return entry.index || mentions(entry.text, " t term ");
     };
-    if (std::any_of(entries.begin(), entries.end(), is_clear)) return {};
+    if (std::ranges::any_of(entries, is_clear)) return {};
     const std::vector<std::uint64_t> terms = server.parsed.terms();
     all_count = all_count && counts_up(terms);
-    all_rise =
-        all_rise && std::adjacent_find(terms.begin(), terms.end(), std::greater_equal<>()) == terms.end();
+    all_rise = all_rise && std::ranges::adjacent_find(terms, std::greater_equal<>()) == terms.end();
     if (entries.size() > longest->parsed.entries.size()) longest = &server;
   }
   const std::vector<TextEntry>& entries = longest->parsed.entries;
@@ -418,7 +414,7 @@ void begin_at_index_one(Sheet& sheet, std::uint64_t first, bool has_indexes, Ser
 
 // Patterns that are legal, but more often mean something else.
 void note_other_readings(Sheet& sheet, const Header& header, const ServerRows& servers) {
-  const auto longest = std::max_element(servers.begin(), servers.end(), [](const auto& a, const auto& b) {
+  const auto longest = std::ranges::max_element(servers, [](const auto& a, const auto& b) {
     return a.parsed.entries.size() < b.parsed.entries.size();
   });
   std::vector<std::uint64_t> firsts;

@@ -36,7 +36,7 @@ std::optional<std::uint64_t> take_number(std::string_view& text) {
 // The numbered names with which the text begins.
 ServerGroup group_in(std::string_view text) {
   take_prefix(text, "");
-  const std::string stem(text.begin(), std::find_if_not(text.begin(), text.end(), is_letter));
+  const std::string stem(text.begin(), std::ranges::find_if_not(text, is_letter));
   text.remove_prefix(stem.size());
   const std::string prefix = stem + (text.starts_with(' ') ? " " : "");
   std::optional<std::uint64_t> last = take_number(text);
@@ -50,8 +50,8 @@ ServerGroup group_in(std::string_view text) {
     // "S3-5" may leave out the stem. "dc1-2" is one name, and "S1 - 2" has an entry.
     const bool is_short =
         is_usual && text.size() > 1 && has_any("-/~", text.substr(0, 1)) && is_digit(text[1]);
-    const bool is_range = std::any_of(std::begin(kRangeSigns), std::end(kRangeSigns), takes);
-    if (!is_range && std::none_of(std::begin(kListSigns), std::end(kListSigns), takes)) break;
+    const bool is_range = std::ranges::any_of(kRangeSigns, takes);
+    if (!is_range && std::ranges::none_of(kListSigns, takes)) break;
     const auto next = takes(stem) || is_short ? take_number(text) : std::nullopt;
     if (!next || (is_range && (*next <= *last || *next > *last + kMaxServers))) break;
     for (std::uint64_t number = is_range ? *last + 1 : *next; number <= *next; ++number)
@@ -94,7 +94,7 @@ void expand_groups(Sheet& sheet) {
       continue;
     }
     sheet.assume(base::text('"', excerpt(row.source), "\" is the log of ", rows.size(), " servers."));
-    sheet.rows.insert(sheet.rows.end(), rows.begin(), rows.end());
+    sheet.rows.append_range(rows);
     added += rows.size();
   }
 }

@@ -41,7 +41,7 @@ std::vector<std::uint64_t> indexes_in(const TextRow& row) {
 
 bool mentions_index(const TextRow& row) {
   const Tokens tokens(joined(row.cells, " "));
-  return tokens[0].text == "#" || std::any_of(tokens.begin(), tokens.end(), [](const Token& token) {
+  return tokens[0].text == "#" || std::ranges::any_of(tokens, [](const Token& token) {
            return token.text != "#" && !token.is_glued && meaning_of(token.text) == Meaning::Index;
          });
 }
@@ -53,8 +53,7 @@ std::optional<std::uint64_t> first_of_ruler(const TextRow& row) {
   for (std::size_t at = text.find("--"); at != std::string::npos;
        at = text.find("--", text.find_first_not_of('-', at)))
     ++lines;
-  std::replace_if(
-      text.begin(), text.end(), [](const char& c) { return has_any("-+=<>^#/()[]", {&c, 1}); }, ' ');
+  std::ranges::replace_if(text, [](const char& c) { return has_any("-+=<>^#/()[]", {&c, 1}); }, ' ');
   std::vector<std::uint64_t> numbers;
   bool is_named = false;
   for (const Token& token : Tokens(text)) {
@@ -169,8 +168,7 @@ class HeaderFinder {
     return text.cells.size() > 1 && !sheet_.is_one_line && next.separator == text.separator &&
            !parsed_[at].has_log && parsed_[at].label.series.empty() && !parsed_[at].label.has_role &&
            !(parsed_[at].crashed && parsed_[at].label.meaning != Meaning::Server) &&
-           !(first.label.exists() && first.has_log) &&
-           std::all_of(text.cells.begin(), text.cells.end(), is_words);
+           !(first.label.exists() && first.has_log) && std::ranges::all_of(text.cells, is_words);
   }
 
   // A header may name servers although arrange_by_server() has found no indexes under it.
@@ -266,8 +264,8 @@ class HeaderFinder {
                           base::text("expected at most ", kMaxColumns, " columns, got ", headings_.size()));
     const auto is_whole = [](const auto& one) { return meaning_of(one) == Meaning::Log; };
     const auto is_part = [](const auto& one) { return lower_case(one).starts_with("uncommit"); };
-    if (header_.indexes.empty() && std::none_of(headings_.begin(), headings_.end(), is_whole) &&
-        std::any_of(headings_.begin(), headings_.end(), is_part))
+    if (header_.indexes.empty() && std::ranges::none_of(headings_, is_whole) &&
+        std::ranges::any_of(headings_, is_part))
       return sheet_.error(at, "expected committed and uncommitted entries together, in a column \"log\"");
     header_.style.headings = headings_;
     std::vector<Column>& columns = header_.style.columns;
@@ -318,9 +316,7 @@ class HeaderFinder {
       };
       if (columns[column] == Column::Other && !asks_about_crash(headings_[column]))
         sheet_.ignore_column(at + 1, column, headings_[column],
-                             std::any_of(sheet_.rows.begin(), sheet_.rows.end(), says_crashed)
-                                 ? kAllButCrashes
-                                 : kOtherColumn,
+                             std::ranges::any_of(sheet_.rows, says_crashed) ? kAllButCrashes : kOtherColumn,
                              std::none_of(columns.begin() + static_cast<std::ptrdiff_t>(column),
                                           columns.end(), has_entries));
     }

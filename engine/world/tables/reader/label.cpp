@@ -122,8 +122,8 @@ class LabelReader {
   }
 
   bool is_complete() const {
-    return label_.mark != 0 || std::any_of(words_.begin(), words_.end(),
-                                           [](const auto& word) { return has_any(word, kDigits); });
+    return label_.mark != 0 ||
+           std::ranges::any_of(words_, [](const auto& word) { return has_any(word, kDigits); });
   }
 
   // "Follower 1: 1 3" against "Follower 1 3"

@@ -21,7 +21,7 @@ void replace_rows(Sheet& sheet, std::size_t first, std::size_t end, std::vector<
   }
   const auto at = sheet.rows.erase(sheet.rows.begin() + static_cast<std::ptrdiff_t>(first),
                                    sheet.rows.begin() + static_cast<std::ptrdiff_t>(end));
-  sheet.rows.insert(at, rows.begin(), rows.end());
+  sheet.rows.insert_range(at, rows);
 }
 
 // Removes an indentation of empty cells, and a column of row numbers before the names.
@@ -32,7 +32,7 @@ void remove_margin(Sheet& sheet) {
   for (TextRow& row : sheet.rows) {
     if (row.cells.size() < 2) continue;
     rows.push_back(&row);
-    indent = std::min(indent, std::find_if(row.cells.begin(), row.cells.end(), [](const auto& cell) {
+    indent = std::min(indent, std::ranges::find_if(row.cells, [](const auto& cell) {
                                 return !cell.empty();
                               }) - row.cells.begin());
     const Tokens second(row.cells[1]);
@@ -51,13 +51,11 @@ void remove_margin(Sheet& sheet) {
 void move_label_column(Sheet& sheet, std::size_t header) {
   const Texts headings = sheet.rows[header].cells;
   const auto find = [&](Meaning meaning) {
-    return std::find_if(headings.begin(), headings.end(),
-                        [&](const auto& one) { return meaning_of(one) == meaning; });
+    return std::ranges::find_if(headings, [&](const auto& one) { return meaning_of(one) == meaning; });
   };
   auto label = find(Meaning::Server);
   if (label == headings.end() &&
-      std::all_of(headings.begin(), headings.end(),
-                  [](const auto& one) { return Tokens(one)[0].is_name(); }) &&
+      std::ranges::all_of(headings, [](const auto& one) { return Tokens(one)[0].is_name(); }) &&
       headings.size() > 2 && has_any(headings[0], kDigits))
     label = find(Meaning::Index);
   if (label == headings.end() || label == headings.begin() || headings[0].empty() ||
@@ -93,8 +91,7 @@ bool gather_entries(Sheet& sheet, std::size_t header) {
   const Texts headings = headings_of(sheet.rows[header]);
   const auto column_of = [&](Meaning meaning) {
     return static_cast<std::size_t>(
-        std::find_if(headings.begin(), headings.end(),
-                     [&](const auto& one) { return meaning_of(one) == meaning; }) -
+        std::ranges::find_if(headings, [&](const auto& one) { return meaning_of(one) == meaning; }) -
         headings.begin());
   };
   const std::size_t server = column_of(Meaning::Server);
@@ -110,8 +107,7 @@ bool gather_entries(Sheet& sheet, std::size_t header) {
     const std::string label = consists_of(cells[server], kDitto) && !servers.empty()
                                   ? servers.back().cells[0]
                                   : cells[server] + ':';
-    auto row = std::find_if(servers.begin(), servers.end(),
-                            [&](const TextRow& one) { return one.cells[0] == label; });
+    auto row = std::ranges::find_if(servers, [&](const TextRow& one) { return one.cells[0] == label; });
     if (row == servers.end())
       row = servers.insert(row, {.line = sheet.rows[end].line, .cells = {label, "[]"}, .separator = '\t'});
     const std::size_t command = column_of(Meaning::Command);
@@ -217,7 +213,7 @@ base::Result<bool> transpose(Sheet& sheet, std::size_t header) {
     if (Tokens(cells[0])[0].is_name() && !index) break;
     body.push_back(cells);
     indexes.push_back(index.value_or(kMaxTerm));
-    has_lists = has_lists || std::any_of(cells.begin(), cells.end(), [](const auto& cell) {
+    has_lists = has_lists || std::ranges::any_of(cells, [](const auto& cell) {
                   return Tokens(cell)[1].is_term() || cell.starts_with('[');
                 });
     width = std::max(width, cells.size());
@@ -336,8 +332,7 @@ void move_names_to_front(Sheet& sheet) {
   std::vector<std::pair<TextRow*, Label>> named;
   for (TextRow& row : sheet.rows) {
     const Tokens tokens(joined(row.cells, " "));
-    const auto name =
-        std::find_if_not(tokens.begin(), tokens.end(), [](const Token& token) { return token.is_term(); });
+    const auto name = std::ranges::find_if_not(tokens, [](const Token& token) { return token.is_term(); });
     if (name == tokens.begin() || tokens.end() - name != 1) continue;
     Label label = label_of_heading(name->text);
     if (!label.series.empty() && (name->is_group() || name->text.size() > 1) &&

@@ -69,8 +69,8 @@ std::vector<TextRow> plain_lines(std::string_view text, Sheet& sheet) {
     if (!lines.empty()) lines.back().is_underlined = true;
   }
   // Among the rows of a spreadsheet, a line of tabs is an empty log.
-  if (std::none_of(lines.begin(), lines.end(),
-                   [](const TextRow& line) { return has_any(base::trimmed(line.plain), "\t"); }))
+  if (std::ranges::none_of(lines,
+                           [](const TextRow& line) { return has_any(base::trimmed(line.plain), "\t"); }))
     std::erase_if(lines, [](const TextRow& line) { return base::trimmed(line.plain).empty(); });
   return lines;
 }
@@ -86,7 +86,7 @@ void remove_comment_marks(std::vector<TextRow>& lines) {
     if (has_any(line.plain, kDigits)) marks.push_back(mark_of(line));
   }
   if (marks.size() < 2 || !is_among(" # // /// //! ", marks[0]) ||
-      std::count(marks.begin(), marks.end(), marks[0]) != std::ssize(marks))
+      std::ranges::count(marks, marks[0]) != std::ssize(marks))
     return;
   for (TextRow& line : lines) {
     if (mark_of(line) != marks[0]) continue;
@@ -130,7 +130,7 @@ void remove_line_marks(std::vector<TextRow>& lines, Sheet& sheet) {
 // A quote that is alone in its cell is a ditto mark.
 bool ends_in_quoted_cell(const std::string& line) {
   const std::size_t quote = line.rfind('"');
-  return std::count(line.begin(), line.end(), '"') % 2 == 1 && quote > 0 &&
+  return std::ranges::count(line, '"') % 2 == 1 && quote > 0 &&
          has_any(line.substr(quote - 1, 1), ",;\t") &&
          (is_letter(line[quote + 1]) || is_digit(line[quote + 1]));
 }
@@ -171,7 +171,7 @@ std::vector<TextRow> with_lists_joined(const std::vector<TextRow>& lines) {
 
 bool has_two_numbers(const std::string& text) {
   const Tokens tokens(text);
-  return std::adjacent_find(tokens.begin(), tokens.end(), [](const Token& a, const Token& b) {
+  return std::ranges::adjacent_find(tokens, [](const Token& a, const Token& b) {
            return a.is_term() && b.is_term();
          }) != tokens.end();
 }
@@ -229,7 +229,7 @@ Texts series_in_line(const std::string& line) {
     const Token& first = tokens[tokens[1].is_mark() ? 2 : 1];
     return has_any(tokens[0].text, kDigits) && (first.is_term() || first.bracket == '[');
   };
-  return std::all_of(logs.begin(), logs.end(), is_log) ? logs : Texts();
+  return std::ranges::all_of(logs, is_log) ? logs : Texts();
 }
 
 // The logs of a line that holds the whole table without semicolons. Fewer than two if it is a single log.
@@ -260,9 +260,8 @@ std::vector<std::string> logs_in_line(const std::string& line, bool is_nested, S
   for (const char separator : {'|', '/', ',', '\t'}) {
     logs = cut_at(base::trimmed(line, " \t|,"), separator);
     const auto is_log = [](const std::string& log) { return consists_of(log, "0123456789Tt_-?@, "); };
-    if (logs.size() > 1 && std::all_of(logs.begin(), logs.end(), is_log) &&
-        std::any_of(logs.begin(), logs.end(), has_two_numbers) &&
-        (separator != '/' || line.contains(" / ")))
+    if (logs.size() > 1 && std::ranges::all_of(logs, is_log) &&
+        std::ranges::any_of(logs, has_two_numbers) && (separator != '/' || line.contains(" / ")))
       return logs;
   }
   return {};
@@ -346,8 +345,8 @@ std::string without_statement_syntax(const std::string& line) {
 // Makes a row of each log: a line may have several.
 void add_rows(const std::vector<TextRow>& lines, Sheet& sheet) {
   const bool semicolons = has_semicolon_cells(lines);
-  const auto with_digits = std::count_if(lines.begin(), lines.end(),
-                                         [](const TextRow& line) { return has_any(line.plain, kDigits); });
+  const auto with_digits =
+      std::ranges::count_if(lines, [](const TextRow& line) { return has_any(line.plain, kDigits); });
   for (const TextRow& line : lines) {
     std::vector<std::string> parts;
     if (!semicolons) {
@@ -391,8 +390,7 @@ void Sheet::ignore_column(std::size_t first, std::size_t column, const std::stri
 }
 
 void Sheet::assume(const std::string& sentence) {
-  if (std::count(report.assumptions.begin(), report.assumptions.end(), sentence) == 0)
-    report.assumptions.push_back(sentence);
+  if (!std::ranges::contains(report.assumptions, sentence)) report.assumptions.push_back(sentence);
 }
 
 std::string Sheet::place(std::size_t row) const {

@@ -128,8 +128,8 @@ std::string without_markup(std::string_view line, Texts& emphasis) {
   for (std::size_t at = 0; at < text.size();) {
     at += go_type_length(std::string_view(text).substr(at));
     const std::string_view rest = std::string_view(text).substr(at);
-    const auto* spelling = std::find_if(std::begin(kPlainSpellings), std::end(kPlainSpellings),
-                                        [&](const auto& one) { return rest.starts_with(one.first); });
+    const auto* spelling =
+        std::ranges::find_if(kPlainSpellings, [&](const auto& one) { return rest.starts_with(one.first); });
     if (spelling != std::end(kPlainSpellings)) {
       plain += spelling->second;
       at += spelling->first.size();
@@ -142,9 +142,8 @@ std::string without_markup(std::string_view line, Texts& emphasis) {
       continue;
     }
     const base::Character c = base::character_at(text, at);
-    const auto* form =
-        std::find_if(std::begin(kPlainForms), std::end(kPlainForms),
-                     [&](const PlainForm& f) { return c.code >= f.first && c.code <= f.last; });
+    const auto* form = std::ranges::find_if(
+        kPlainForms, [&](const PlainForm& f) { return c.code >= f.first && c.code <= f.last; });
     if (c.code >= 0xFF01 && c.code <= 0xFF5E) {  // full-width ASCII
       plain += static_cast<char>('!' + (c.code - 0xFF01));
     } else if (c.code >= 0x2080 && c.code <= 0x2089 && !follows_digit) {  // subscripts

@@ -99,10 +99,7 @@ class ServerFinder {
     return label.meaning == Meaning::Caption && label.name.size() <= 3 && family(at) == family(core_[0]);
   }
 
-  bool is_ruler(std::size_t at) const {
-    return std::any_of(header_.rulers.begin(), header_.rulers.end(),
-                       [&](const Ruler& one) { return one.row == at; });
-  }
+  bool is_ruler(std::size_t at) const { return std::ranges::contains(header_.rulers, at, &Ruler::row); }
 
   void ignore(std::size_t at, const char* reason, bool is_dropped) {
     const ParsedRow& row = parsed_[at];
@@ -117,7 +114,7 @@ class ServerFinder {
       sheet_.assume("There is no server's log in " + sheet_.place(at) + ".");
     // Sums that never decrease may be a log by chance.
     const std::vector<std::uint64_t> terms = row.terms();
-    const bool is_explained = is_dropped || (why == kSums && !std::is_sorted(terms.begin(), terms.end()));
+    const bool is_explained = is_dropped || (why == kSums && !std::ranges::is_sorted(terms));
     // A ditto mark stands for entries.
     const bool has_ditto =
         text.plain.contains(kDitto) && !has_word(Tokens(text.plain).text(row.label.tokens));
@@ -163,7 +160,7 @@ class ServerFinder {
 
   bool begins_like_another(std::size_t at) const {
     const std::vector<TextEntry>& own = parsed_[at].entries;
-    return !own.empty() && std::any_of(core_.begin(), core_.end(), [&](std::size_t other) {
+    return !own.empty() && std::ranges::any_of(core_, [&](std::size_t other) {
       return other != at && !parsed_[other].entries.empty() &&
              parsed_[other].entries[0].text == own[0].text;
     });
@@ -239,13 +236,12 @@ class ServerFinder {
   Verdict judge_in_series(std::size_t at) const {
     const ParsedRow& row = parsed_[at];
     if (row.has_log) return kServer;
-    const bool is_about_another = std::any_of(core_.begin(), core_.end(), [&](std::size_t other) {
-      return parsed_[other].label.name == row.label.name;
-    });
+    const bool is_about_another = std::ranges::any_of(
+        core_, [&](std::size_t other) { return parsed_[other].label.name == row.label.name; });
     const auto shares_line = [&](std::size_t other) {
       return sheet_.rows[other].line == sheet_.rows[at].line;
     };
-    if (is_about_another && row.error.empty() && std::any_of(core_.begin(), core_.end(), shares_line))
+    if (is_about_another && row.error.empty() && std::ranges::any_of(core_, shares_line))
       return sheet_.error(at, "expected a log after each name of this line, got none");
     const bool is_sentence = !row.error.empty() &&
                              (row.label.series == "1" || sheet_.rows[at].cells.back().ends_with('?')) &&
@@ -274,8 +270,8 @@ class ServerFinder {
     const auto is_alike = [&](std::size_t other) {
       return sheet_.rows[other].separator == ' ' && !repeats_indexes(other);
     };
-    if (may_be_indexes && sheet_.rows[at].separator == ' ' &&
-        std::none_of(core_.begin(), core_.end(), is_alike) && sheet_.rows[core_[0]].separator == '|')
+    if (may_be_indexes && sheet_.rows[at].separator == ' ' && std::ranges::none_of(core_, is_alike) &&
+        sheet_.rows[core_[0]].separator == '|')
       return kIndexes;
     return may_be_page || may_be_indexes || !begins_like_another(at) ? doubted_server(at)
                                                                      : Verdict(kServer);
@@ -312,8 +308,7 @@ class ServerFinder {
     // Other punctuation may set apart a second series, such as the choices (a) and (b) below S1 and S2.
     if (!row.label.series.empty() && !usual.series.empty() && row.label.mark != usual.mark) return kUnlike;
     const std::vector<std::uint64_t> terms = row.terms();
-    const bool is_like_log =
-        terms.size() > 1 && begins_like_another(at) && std::is_sorted(terms.begin(), terms.end());
+    const bool is_like_log = terms.size() > 1 && begins_like_another(at) && std::ranges::is_sorted(terms);
     const bool is_like_name = !row.label.series.empty() && row.label.words == 1 &&
                               row.label.mark == usual.mark && usual.exists() &&
                               (terms.size() > 1 || row.label.name.size() == 1 || begins_like_another(at));

@@ -100,7 +100,7 @@ class DecorationRemover {
       return run.as_entry();
     if (run.is_quote() && around.left() == '-' && around.right() == '-')
       return base::text(' ', kDitto, ' ');  // -"-
-    const auto open = std::find_if(open_.begin(), open_.end(), [&](const SignRun* other) {
+    const auto open = std::ranges::find_if(open_, [&](const SignRun* other) {
       return other->kind == run.kind && (run.kind == '"' || other->text.size() == run.text.size());
     });
     if (open != open_.end() && (around.left() != ' ' || run.kind == '"' || run.kind == '$')) {
@@ -190,7 +190,7 @@ void remove_decoration(std::vector<TextRow>& lines, Sheet& sheet) {
   std::map<char32_t, std::size_t> beginnings;
   for (const TextRow& line : lines) ++beginnings[first_of(line)];
   // Two commas are a ditto mark too, unless commas separate the cells.
-  const bool has_commas = std::any_of(lines.begin(), lines.end(), [](const TextRow& line) {
+  const bool has_commas = std::ranges::any_of(lines, [](const TextRow& line) {
     return has_any(line.plain, kDigits) && has_any(with_ditto(line.plain, ",,", " \t"), ",");
   });
   for (TextRow& line : lines) {
@@ -216,8 +216,7 @@ void report_signs(Sheet& sheet) {
     const std::string text = excerpt(sign.text);
     if (reported.contains({sign.line, sign.source}) || !reported.emplace(sign.line, text).second) continue;
     sheet.ignore(sign.line, text, "a sign of unknown meaning", Discard::Place::Remark);
-    if (named.size() < kMaxNamed && std::count(named.begin(), named.end(), text) == 0)
-      named.push_back(text);
+    if (named.size() < kMaxNamed && !std::ranges::contains(named, text)) named.push_back(text);
   }
   if (!named.empty())
     sheet.assume(base::text(named.size() == 1 ? "The sign " : "The signs ", base::listed(named),

@@ -119,7 +119,7 @@ struct PlacedWord {
 
 // "Node A", "S1 (leader)", "[4 3]" and "4, 3" are one word each.
 std::vector<PlacedWord> placed_words(std::string line) {
-  std::replace(line.begin(), line.end(), '\t', ' ');
+  std::ranges::replace(line, '\t', ' ');
   std::vector<PlacedWord> words;
   for (std::string& word : cut_at(line, ' ')) {
     if (word.empty() || word == "|") continue;
@@ -189,10 +189,9 @@ class ColumnSorter {
         const auto says_crashed = [&](std::size_t row) {
           return at < sheet_.rows[row].cells.size() && is_crash_note(sheet_.rows[row].cells[at]);
         };
-        sheet_.ignore_column(
-            header_ + 1, at, one.text,
-            std::any_of(body_.begin(), body_.end(), says_crashed) ? kAllButCrashes : kOtherColumn,
-            at > column_with(headings_, Meaning::Log));
+        sheet_.ignore_column(header_ + 1, at, one.text,
+                             std::ranges::any_of(body_, says_crashed) ? kAllButCrashes : kOtherColumn,
+                             at > column_with(headings_, Meaning::Log));
       }
     }
     for (std::size_t at = header_; at < sheet_.rows.size(); ++at) {
@@ -201,7 +200,7 @@ class ColumnSorter {
         row.cells = sorted;
         row.separator = '\t';
         row.is_sorted = true;
-      } else if (std::binary_search(body_.begin(), body_.end(), at)) {
+      } else if (std::ranges::binary_search(body_, at)) {
         if (auto status = sort_row(at); !status) return status;
       }
     }
@@ -231,11 +230,10 @@ class ColumnSorter {
       return cells.size() == headings_.size() &&
              is_list_of_terms(cells[column_with(headings_, Meaning::Log)]);
     };
-    if (std::none_of(body_.begin(), body_.end(), has_list)) return;
+    if (std::ranges::none_of(body_, has_list)) return;
     for (const std::size_t at : body_) {
       Texts& cells = sheet_.rows[at].cells;
-      if (std::ssize(cells) - std::count(cells.begin(), cells.end(), "") == std::ssize(headings_))
-        std::erase(cells, "");
+      if (std::ssize(cells) - std::ranges::count(cells, "") == std::ssize(headings_)) std::erase(cells, "");
     }
   }
 
@@ -255,7 +253,7 @@ class ColumnSorter {
           return column < others.size() && !label_of(Tokens(others[column]), {}).series.empty();
         };
         if ((is_list_of_terms(cells[column]) && has_any(cells[column], kDigits)) ||
-            (number_in(cells[column]) > 0U && std::any_of(body_.begin(), body_.end(), has_name)))
+            (number_in(cells[column]) > 0U && std::ranges::any_of(body_, has_name)))
           return sheet_.error(
               at,
               expected("a value of " + excerpt(heading.text) + ", or an empty cell for it", cells[column]));
@@ -340,7 +338,7 @@ class ColumnSorter {
   Texts cells_by_count(const TextRow& row) const {
     const std::vector<PlacedWord> words = placed_words(row.plain);
     auto others = static_cast<std::size_t>(
-        std::count_if(headings_.begin(), headings_.end(), [](const auto& one) { return !one.is_log(); }));
+        std::ranges::count_if(headings_, [](const auto& one) { return !one.is_log(); }));
     if (words.size() < others) return {};
     Texts cells;
     for (std::size_t at = 0, next = 0; at < headings_.size(); ++at) {
@@ -354,11 +352,11 @@ class ColumnSorter {
   }
 
   base::Status cut_at_spaces() {
-    const auto aligned = std::count_if(body_.begin(), body_.end(), [&](std::size_t at) {
+    const auto aligned = std::ranges::count_if(body_, [&](std::size_t at) {
       return sheet_.rows[at].plain.contains("  ") && !cells_by_position(sheet_.rows[at]).empty();
     });
     const bool is_aligned = 2 * aligned > std::ssize(body_);
-    const bool has_wide_gaps = std::any_of(body_.begin(), body_.end(), [&](std::size_t at) {
+    const bool has_wide_gaps = std::ranges::any_of(body_, [&](std::size_t at) {
       return cut_at_wide_gaps(sheet_.rows[at]).size() == headings_.size();
     });
     std::vector<std::size_t> counted;
@@ -372,8 +370,7 @@ class ColumnSorter {
         if (has_wide_gaps && apart.size() > 1 && apart.size() < cells.size() &&
             joined(apart, "|") != joined(cells, "|"))
           return sheet_.error(at, "expected a cell under each heading, or - for an empty one");
-        if (std::any_of(cells.begin(), cells.end(),
-                        [](const auto& cell) { return term_in(cell).has_value(); }))
+        if (std::ranges::any_of(cells, [](const auto& cell) { return term_in(cell).has_value(); }))
           counted.push_back(at);
       }
       row.cells = std::move(cells);
@@ -407,13 +404,13 @@ class ColumnSorter {
         return number_in(sheet_.rows[at].cells[column]).has_value();
       };
       // A number under nextIndex may be part of the leader's list, or a follower's entry.
-      const auto number = std::find_if(rows.begin(), rows.end(), has_number);
+      const auto number = std::ranges::find_if(rows, has_number);
       if (number != rows.end() && headings_[column].may_have_list() &&
           (column > 0 || headings_[0].is_known()) &&
           !sheet_.rows[*number].cells[column_with(headings_, Meaning::Log)].starts_with('['))
         return sheet_.error(*number, "expected commas or bars between the columns, to tell the log from " +
                                          excerpt(headings_[column].text));
-      if (std::none_of(body_.begin(), body_.end(), has_word)) continue;
+      if (std::ranges::none_of(body_, has_word)) continue;
       for (const std::size_t at : rows) {
         const std::string& cell = sheet_.rows[at].cells[column];
         if (number_in(cell) > 0U)
@@ -448,7 +445,7 @@ class ColumnSorter {
         if (parts.size() != cut_at(heading.text, '/').size())
           return sheet_.error(at, expected(excerpt(heading.text), cell));
         sorted[kTermCell] = joined({sorted[kTermCell], parts[*heading.term_part]}, " ");
-        if (std::any_of(parts.begin(), parts.end(), is_crash_note)) sorted[kCrashCell] = "crashed";
+        if (std::ranges::any_of(parts, is_crash_note)) sorted[kCrashCell] = "crashed";
       } else if (heading.meaning == Meaning::Term) {
         sorted[kTermCell] = joined({sorted[kTermCell], cell}, " ");
       } else if (const auto crashed = cell_says_crashed(heading.text, cell); !crashed) {
@@ -486,8 +483,8 @@ Texts headings_of(const TextRow& row) {
   if (row.separator != ' ') return row.cells;
   Texts headings;
   const Texts words = base::words_in(row.cells[0]);
-  const auto nouns = std::count_if(words.begin(), words.end(),
-                                   [](const auto& word) { return meaning_of(word) == Meaning::Server; });
+  const auto nouns =
+      std::ranges::count_if(words, [](const auto& word) { return meaning_of(word) == Meaning::Server; });
   for (const std::string& word : words) {
     const bool heads_names = nouns == 1 && meaning_of(word) == Meaning::Server;  // also in "leader ID"
     if (!headings.empty() && word != "-" && !heads_names && !headings.back().ends_with(')') &&

@@ -50,7 +50,7 @@ Meaning meaning_of(std::string_view words) {
 }
 
 bool means(std::string_view words, std::initializer_list<Meaning> any) {
-  return std::find(any.begin(), any.end(), meaning_of(words)) != any.end();
+  return std::ranges::contains(any, meaning_of(words));
 }
 
 bool is_among(std::string_view words, std::string_view word) {
@@ -90,8 +90,7 @@ bool resembles_server(std::string_view word) {
                                          "répli",  "Сервер", "сервер", "Узел", "узел",   "节点",
                                          "服务器", "ノード", "サーバ", "노드", "서버"};
   const std::string lower = lower_case(word);
-  return std::any_of(std::begin(kRoots), std::end(kRoots),
-                     [&](std::string_view root) { return lower.starts_with(root); });
+  return std::ranges::any_of(kRoots, [&](std::string_view root) { return lower.starts_with(root); });
 }
 
 bool Token::is_number() const { return is_word() && number_in(text); }
@@ -259,7 +258,7 @@ bool has_bare_pairs(const std::string& text) {
     return halves.size() == 2 && term_in(halves[0]) && term_in(halves[1]);
   };
   const Texts words = base::words_in(text);
-  return std::adjacent_find(words.begin(), words.end(), [&](const std::string& a, const std::string& b) {
+  return std::ranges::adjacent_find(words, [&](const std::string& a, const std::string& b) {
            return is_pair(a) && is_pair(b) && !has_any(a, "]}") && !a.ends_with('|') && is_digit(b[0]);
          }) != words.end();
 }
@@ -272,8 +271,7 @@ bool is_time_stamp(std::string_view word) {
 }
 
 bool counts_up(const std::vector<std::uint64_t>& numbers) {
-  return std::adjacent_find(numbers.begin(), numbers.end(), [](auto a, auto b) { return b != a + 1; }) ==
-         numbers.end();
+  return std::ranges::adjacent_find(numbers, [](auto a, auto b) { return b != a + 1; }) == numbers.end();
 }
 
 }  // namespace raftarium::tables::reader
