@@ -205,7 +205,7 @@ class EngineNode : public raft::Observer {
       applied_ = entry.index;
       tell("committed",
            text(",\"term\":", node_->term(), ",\"index\":", entry.index, ",\"log_term\":", entry.term));
-      if (entry.data.size() > 0) apply(json::view_of(entry.data.view()));
+      if (!entry.data.empty()) apply(json::view_of(entry.data.view()));
     }
   }
 

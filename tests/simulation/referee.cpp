@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <iostream>
+#include <ranges>
 
 #include "sim/world_config.h"
 
@@ -131,7 +132,7 @@ void Referee::check_candidate(const sim::MemberState& member) {
 }
 
 raft::Index Referee::last_committed_in(const storage::DurableStorage& log) const {
-  const auto found = std::find_if(log_.rbegin(), log_.rend(), [&](const auto& committed) {
+  const auto found = std::ranges::find_if(log_ | std::views::reverse, [&](const auto& committed) {
     return sim::is_on_disk(log, committed.second.id());
   });
   return found == log_.rend() ? first_ : found->first;

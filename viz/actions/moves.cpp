@@ -16,8 +16,8 @@ bool is_of_one_link(const lab::JournalItem& item) {
 
 bool is_among_moves(const lab::Journal& journal, const lab::JournalItem& item) {
   if (sim::is_move(item.command)) return true;
-  const auto [first, last] = std::equal_range(
-      journal.begin(), journal.end(), item,
+  const auto [first, last] = std::ranges::equal_range(
+      journal, item,
       [](const lab::JournalItem& a, const lab::JournalItem& b) { return a.time_us < b.time_us; });
   return last - first > 1 && !std::all_of(first, last, is_of_one_link);
 }

@@ -138,7 +138,7 @@ std::vector<Server> LocalCluster::look() const {
     if (answer.status == 200 && status.is_object()) {
       server.answers = true;
       const std::string role = status["role"].text();  // "StateLeader"
-      server.role = role.substr(role.compare(0, 5, "State") == 0 ? 5 : 0);
+      server.role = role.substr(role.starts_with("State") ? 5 : 0);
       for (char& c : server.role) c = logs::lower(c);
       if (server.role == "precandidate") server.role = "pre-candidate";
       server.term = status["term"].count();
@@ -204,8 +204,7 @@ cluster::Answer LocalCluster::ask(const std::string& address, const std::string&
 // Any server accepts any request; ask the leader first.
 base::Status LocalCluster::ask_any(const std::string& request, const std::string& body) const {
   std::vector<Server> servers = look();
-  std::stable_partition(servers.begin(), servers.end(),
-                        [](const Server& server) { return server.role == "leader"; });
+  std::ranges::stable_partition(servers, [](const Server& server) { return server.role == "leader"; });
   for (const Server& server : servers) {
     if (!server.answers) continue;
     const cluster::Answer answer = ask(server.http, request, body, kWritePatience);

@@ -73,7 +73,7 @@ EntryView view_of_entry(const raft::Entry& entry, const sim::WorldConfig& cluste
   } else if (entry.type != raft::EntryType::Normal) {
     view.text.clear();
     describe_change(entry, cluster.names, view);
-  } else if (entry.data.size() == 0) {
+  } else if (entry.data.empty()) {
     view.text = "–";
     view.kind = EntryView::Kind::NoOp;
   } else if (const auto command = kv::decode(entry.data); command.ok()) {

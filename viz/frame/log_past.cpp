@@ -1,6 +1,7 @@
 #include "viz/frame/log_past.h"
 
 #include <algorithm>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -40,7 +41,7 @@ bool has_caught_up(const Frame& frame, const MemberView& member, raft::Index rej
 
 // Each leader has its own nextIndex, so a predecessor's probe would read as a rejection of the new leader.
 bool has_new_leader_since(const lab::History& history, const Frame& frame, std::uint64_t event) {
-  return std::any_of(history.leaders.rbegin(), history.leaders.rend(), [&](const lab::LeaderTerm& term) {
+  return std::ranges::any_of(history.leaders | std::views::reverse, [&](const lab::LeaderTerm& term) {
     return term.voters.any() && event < term.from_event && term.from_event <= frame.event;
   });
 }
@@ -51,7 +52,7 @@ constexpr std::uint64_t kAttemptBits = 0xFFF0'0000;
 // Null if the entry is not from a client of this run.
 const sim::Request* request_of(const sim::World& world, const EntryView& entry) {
   const sim::RequestList& all = world.requests();
-  if (all.size() == 0 || entry.client == 0) return nullptr;
+  if (all.empty() || entry.client == 0) return nullptr;
   const std::uint64_t position = (entry.client & ~kAttemptBits) - (all[0].command.client & ~kAttemptBits);
   return position < all.size() ? &all[static_cast<std::size_t>(position)] : nullptr;
 }
@@ -91,7 +92,7 @@ bool is_retry(const lab::Timeline& timeline, const Frame& frame, const EntryView
   };
   if (std::ranges::any_of(frame.members, is_in_log)) return true;
   const auto was_lost = [&](const raft::Entry& lost) {
-    if (lost.type != raft::EntryType::Normal || lost.data.size() == 0) return false;
+    if (lost.type != raft::EntryType::Normal || lost.data.empty()) return false;
     const auto command = kv::decode(lost.data);
     return command.ok() && is_earlier_attempt(command->client, lost.id());
   };

@@ -102,7 +102,7 @@ ServerSet confirmers_of(const lab::Timeline& timeline, const sim::Request& read,
   std::int64_t since_us = read.asked_us + timeline.world().config().client_latency_us(leader.id);
   // The read may have waited for the first commit of the term.
   const lab::Records<lab::Mark>& marks = timeline.marks();
-  const auto commit = std::find_if(marks.rbegin(), marks.rend(), [&](const lab::Mark& mark) {
+  const auto commit = std::ranges::find_if(marks | std::views::reverse, [&](const lab::Mark& mark) {
     return mark.kind == lab::Mark::Kind::Commit && mark.node == leader.id &&
            mark.event <= timeline.event_count();
   });

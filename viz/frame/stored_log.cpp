@@ -4,6 +4,7 @@
 #include <array>
 #include <deque>
 #include <optional>
+#include <ranges>
 
 #include "storage/vote_file.h"
 #include "storage/wal_reader.h"
@@ -49,8 +50,8 @@ class LogEndReader : public storage::WalVisitor {
   }
 
   bool has(const raft::Entry& entry) const {
-    return std::any_of(entries.rbegin(), entries.rend(),
-                       [&](const Placed& one) { return one.entry.id() == entry.id(); }) ||
+    return std::ranges::any_of(entries | std::views::reverse,
+                               [&](const Placed& one) { return one.entry.id() == entry.id(); }) ||
            entry.index < (entries.empty() ? last.index + 1 : entries.front().entry.index);
   }
 

@@ -1,6 +1,7 @@
 #include "viz/frame/veil.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "viz/frame/marks/decision.h"
@@ -43,7 +44,7 @@ const lab::TracedMessage* latest_from(raft::NodeId sender, const std::vector<lab
       return false;
     return one.ended_us >= 0 || std::ranges::contains(frame.messages, one.id, &MessageView::id);
   };
-  const auto found = std::find_if(messages.rbegin(), messages.rend(), reaches);
+  const auto found = std::ranges::find_if(messages | std::views::reverse, reaches);
   return found == messages.rend() ? nullptr : &*found;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <ranges>
 #include <utility>
 
 #include "base/encoding.h"
@@ -271,7 +272,7 @@ std::size_t common_end(const std::vector<logs::Member>& members) {
   std::size_t same = first.size();
   for (const logs::Member& member : members) {
     const auto [a, b] =
-        std::mismatch(first.rbegin(), first.rend(), member.name.rbegin(), member.name.rend());
+        std::ranges::mismatch(first | std::views::reverse, member.name | std::views::reverse);
     same = std::min(same, static_cast<std::size_t>(a - first.rbegin()));
   }
   const std::string end = first.substr(first.size() - same);

@@ -1,6 +1,7 @@
 #include "viz/log_editor/paste_report.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/strings.h"
 #include "base/text.h"
@@ -62,8 +63,8 @@ void PasteReport::draw_ignored(const EditorRoom& room, const Attempt& attempt, c
 }
 
 const PasteReport::Attempt* PasteReport::attempt_of(const tables::Table& table) const {
-  const auto attempt = std::find_if(attempts_.rbegin(), attempts_.rend(),
-                                    [&](const Attempt& one) { return one.reading.table == table; });
+  const auto attempt = std::ranges::find_if(attempts_ | std::views::reverse,
+                                            [&](const Attempt& one) { return one.reading.table == table; });
   return attempt == attempts_.rend() ? nullptr : &*attempt;
 }
 

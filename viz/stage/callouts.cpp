@@ -370,7 +370,7 @@ void move_to_line_of_words(Stage& stage, CalloutPanel& panel) {
     return;
   const auto moves = [](const Callout& row) { return is_essential(row) || has_tally(row); };
   CalloutPanel moved{panel.member, {}};
-  std::copy_if(panel.rows.begin(), panel.rows.end(), std::back_inserter(moved.rows), moves);
+  std::ranges::copy_if(panel.rows, std::back_inserter(moved.rows), moves);
   std::erase_if(panel.rows, moves);
   moved.line = {words.x, words.y, stage.area.right() - words.x, words.h};
   stage.placer.reserve(moved.line);

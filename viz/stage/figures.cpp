@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <ranges>
 
 #include "storage/wal_reader.h"
 #include "viz/frame/find.h"
@@ -208,8 +209,8 @@ void draw_compaction(const Stage& stage, Rect area, float size) {
   const std::array steps = compaction_steps(member, wal_files_of(member, ui));
   const bool is_pointed =
       stage.decision != nullptr && stage.decision->pointed.details.has(lab::StageDetail::Compaction);
-  const auto furthest =
-      std::find_if(steps.rbegin(), steps.rend(), [](const CompactionStep& step) { return step.is_done; });
+  const auto furthest = std::ranges::find_if(steps | std::views::reverse,
+                                             [](const CompactionStep& step) { return step.is_done; });
   area = area.inset(0, std::max(0.0F, area.h - 20 * size) / 2);
   const Words title = server_name(stage.frame, member.id) + "'s log, by index";
   ui.read(title);

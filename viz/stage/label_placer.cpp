@@ -75,7 +75,7 @@ void LabelPlacer::place(Priority after, const std::function<void()>& reserves) {
   last.reserve(requests_.size());
   for (const LabelRequest& request : requests_) last.push_back(last_place_of(request));
   Passing<Handle> order(requests_.size());
-  std::iota(order.begin(), order.end(), Handle{0});
+  std::iota(order.begin(), order.end(), Handle{0});  // NOLINT(modernize-use-ranges): libc++ 19
   const auto rank = [&](Handle handle) {
     return std::tuple(requests_[handle].priority, !last[handle].has_value(), handle);
   };

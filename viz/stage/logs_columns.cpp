@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 #include "viz/frame/conflicts.h"
 #include "viz/stage/logs_parts.h"
@@ -54,8 +55,8 @@ LogMatrix::Fold foldable_entries(const Frame& frame, const Selection& selection,
   raft::Index end = std::min(matrix.last + 1, selection.entry.value_or(matrix.last + 1));
   for (const MemberView& member : frame.members) {
     first = std::max(first, member.snapshot_index + 1);
-    const auto newest = std::find_if(member.entries.rbegin(), member.entries.rend(),
-                                     [](const EntryView& entry) { return entry.is_committed(); });
+    const auto newest = std::ranges::find_if(member.entries | std::views::reverse,
+                                             [](const EntryView& entry) { return entry.is_committed(); });
     const raft::Index committed = std::max(member.status.hard_state.commit,
                                            newest == member.entries.rend() ? raft::Index() : newest->index);
     if (committed < member.status.last_index || member.snapshot_transfer)

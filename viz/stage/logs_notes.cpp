@@ -1,6 +1,7 @@
 // The words after a log in the matrix, so that its drawings need no legend.
 
 #include <algorithm>
+#include <ranges>
 
 #include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
@@ -137,8 +138,8 @@ void add_conflict_note(const LogRow& row, const Theme& theme, Passing<LogNote>& 
 void add_membership_note(const LogRow& row, const Theme& theme, Passing<LogNote>& notes) {
   const MemberView& member = row.member;
   if (is_leader(member) && !member.entries.empty()) {
-    const auto change = std::find_if(
-        member.entries.rbegin(), member.entries.rend(),
+    const auto change = std::ranges::find_if(
+        member.entries | std::views::reverse,
         [](const EntryView& entry) { return entry.committed || entry.type != raft::EntryType::Normal; });
     if (change != member.entries.rend() && !change->committed)
       notes.push_back({"index " + index_words(change->index) + ": " + change->text, Words(change->text),

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <ranges>
 
 #include "viz/frame/find.h"
 #include "viz/stage/parts.h"
@@ -183,8 +184,8 @@ void find_regions(const Stage& stage) {
 
 const IslandRegion* region_at(const Stage& stage, Vec2 point) {
   const std::vector<IslandRegion>& all = stage.kept.regions;
-  const auto found = std::find_if(all.rbegin(), all.rend(),
-                                  [&](const IslandRegion& one) { return encloses(one.outline, point); });
+  const auto found = std::ranges::find_if(
+      all | std::views::reverse, [&](const IslandRegion& one) { return encloses(one.outline, point); });
   return found == all.rend() ? nullptr : &*found;
 }
 

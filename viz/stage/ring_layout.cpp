@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
-#include <numeric>
+#include <ranges>
 
 #include "base/check.h"
 
@@ -199,13 +199,12 @@ RingLayout lay_out_ring(const RingRoom& room) {
 
 int outer_group(const std::vector<int>& group) {
   const auto size_of = [&](int one) { return std::ranges::count(group, one); };
-  return *std::max_element(group.rbegin(), group.rend(),
-                           [&](int a, int b) { return size_of(a) < size_of(b); });
+  return *std::ranges::max_element(group | std::views::reverse,
+                                   [&](int a, int b) { return size_of(a) < size_of(b); });
 }
 
 std::vector<std::size_t> seats_in_partition(const std::vector<int>& group) {
-  std::vector<std::size_t> seats(group.size());
-  std::iota(seats.begin(), seats.end(), std::size_t{0});
+  auto seats = std::views::iota(0UZ, group.size()) | std::ranges::to<std::vector>();
   const int outer = outer_group(group);
   if (std::ranges::all_of(group, [&](int one) { return one == outer || arcs_of(one, group) == 1; }))
     return seats;
@@ -214,7 +213,7 @@ std::vector<std::size_t> seats_in_partition(const std::vector<int>& group) {
   std::vector<int> best;
   int most_staying = -1;
   for (std::size_t turn = 0; turn < group.size(); ++turn) {
-    std::rotate(arcs.begin(), arcs.begin() + 1, arcs.end());
+    std::ranges::rotate(arcs, arcs.begin() + 1);
     const int staying =
         std::inner_product(arcs.begin(), arcs.end(), group.begin(), 0, std::plus(), std::equal_to());
     if (staying <= most_staying) continue;

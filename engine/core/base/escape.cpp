@@ -11,8 +11,7 @@ namespace {
 
 bool is_formula(std::string_view cell) {
   // A lone "-" is Moodle's "no grade".
-  if (cell.empty() || cell == "-" || std::string_view("=+-@\t\r\n").find(cell[0]) == cell.npos)
-    return false;
+  if (cell.empty() || cell == "-" || !std::string_view("=+-@\t\r\n").contains(cell[0])) return false;
   const bool has_sign = cell[0] == '-' || cell[0] == '+';
   return !has_sign || cell.size() == 1 || cell.find_first_not_of("0123456789.,", 1) != cell.npos;
 }

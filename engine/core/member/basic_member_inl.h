@@ -84,6 +84,7 @@ base::Result<BasicMember<M>> BasicMember<M>::start(const raft::Config& config, s
   return member;
 }
 
+// NOLINTBEGIN(bugprone-use-after-move): each field is taken once
 template <StateMachine M>
 template <class Other>
 BasicMember<M>::BasicMember(std::in_place_t /*tag*/, Other&& other)
@@ -121,6 +122,7 @@ BasicMember<M>::BasicMember(std::in_place_t /*tag*/, Other&& other)
       node_(std::forward<Other>(other).node_) {
   if (node_) node_->rebind(storage_, &recorder_);
 }
+// NOLINTEND(bugprone-use-after-move)
 
 template <StateMachine M>
 BasicMember<M>::BasicMember(const BasicMember& other) noexcept : BasicMember(std::in_place, other) {}

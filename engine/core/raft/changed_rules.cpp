@@ -5,6 +5,8 @@
 // So these overrides are not pure, and depend on the order of the questions: is_stale() comes first for each message,
 // and resets_timer() last for each request. A handler must keep that order.
 
+#include <algorithm>
+
 #include "raft/bug_switches.h"
 
 namespace raftarium::raft {
@@ -298,7 +300,7 @@ class ChangedRules final : public BugSwitches {
   Ruling consult(Condition condition, Operand standard, NodeId peer, Operands values,
                  Index index = {}) const {
     Ruling ruling{.condition = condition, .node = core_.id(), .peer = peer, .index = index};
-    std::transform(values.begin(), values.end(), ruling.values.begin(), signed_value);
+    std::ranges::transform(values, ruling.values.begin(), signed_value);
     ruling.standard = signed_value(standard);
     ruling.answer = hook().answers(condition) ? hook().answer(ruling) : ruling.standard;
     return ruling;

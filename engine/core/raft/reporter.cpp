@@ -2,6 +2,8 @@
 
 #include "raft/reporter.h"
 
+#include <algorithm>
+
 namespace raftarium::raft {
 
 void Reporter::notify(const Message& message, Event event) {
@@ -37,8 +39,8 @@ void Reporter::decide(Decision decision, Conditions holds, Operands values) {
         "a decision with ", holds.size(), " conditions and ", values.size(), " values");
   decision.node = core_.id();
   decision.term = term();
-  std::copy(holds.begin(), holds.end(), decision.holds.begin());
-  std::copy(values.begin(), values.end(), decision.values.begin());
+  std::ranges::copy(holds, decision.holds.begin());
+  std::ranges::copy(values, decision.values.begin());
   core_.observer_->decided(decision);
 }
 

@@ -84,7 +84,7 @@ std::string encode_configuration(const raft::ConfState& configuration) {
 std::string encode_head(const raft::Snapshot& snapshot, const Identity& identity, std::uint64_t body_bytes,
                         std::uint32_t body_crc) {
   std::string head(kSnapshotHeaderBytes, '\0');
-  std::copy(kSnapshotMagic.begin(), kSnapshotMagic.end(), head.begin());
+  std::ranges::copy(kSnapshotMagic, head.begin());
   auto* at = reinterpret_cast<std::uint8_t*>(head.data());
   put(at + 8, snapshot.conf_state.addresses.empty() ? 1U : kSnapshotVersion);
   put(at + 12, static_cast<std::uint32_t>(encode_configuration(snapshot.conf_state).size()));

@@ -29,7 +29,7 @@ base::Error refuse(std::uint64_t at, const std::string& what) {
 
 std::array<std::uint8_t, kVoteRecordBytes> encode(const VoteRecord& record, const Identity& identity) {
   std::array<std::uint8_t, kVoteRecordBytes> bytes{};
-  std::copy(kMagic.begin(), kMagic.end(), bytes.begin());
+  std::ranges::copy(kMagic, bytes.begin());
   put(&bytes[8], kVoteVersion);
   put(&bytes[16], record.number);
   put(&bytes[24], identity.cluster);

@@ -52,7 +52,7 @@ base::Status ZipArchive::read_directory() {
   std::uint64_t directory_at = zip_number(tail, end + 16, 4);
   if (end >= kLocatorBytes && tail.compare(end - kLocatorBytes, kLocatorSign.size(), kLocatorSign) == 0) {
     const std::string zip64 = bytes_at(zip_number(tail, end - kLocatorBytes + 8, 8), kZip64EndBytes);
-    if (zip64.size() == kZip64EndBytes && zip64.compare(0, kZip64EndSign.size(), kZip64EndSign) == 0) {
+    if (zip64.size() == kZip64EndBytes && zip64.starts_with(kZip64EndSign)) {
       directory_bytes = zip_number(zip64, 40, 8);
       directory_at = zip_number(zip64, 48, 8);
     }
@@ -62,7 +62,7 @@ base::Status ZipArchive::read_directory() {
   if (directory_bytes > kMaxDirectoryBytes) return refuse("it contains too many files");
   const std::string directory = bytes_at(directory_at, static_cast<std::size_t>(directory_bytes));
   for (std::string_view rest = directory; !rest.empty();) {
-    const bool begins = rest.substr(0, kZipDirectorySign.size()) == kZipDirectorySign;
+    const bool begins = rest.starts_with(kZipDirectorySign);
     std::optional<ZipRecord> record = begins ? read_zip_directory_record(rest) : std::nullopt;
     if (!record) return refuse("its list of files is damaged");
     entries_.push_back(std::move(record->entry));
@@ -81,7 +81,7 @@ base::Result<std::string> ZipArchive::read(const ZipEntry& entry, std::size_t mo
   if (entry.bytes > most) return refuse(too_long + std::to_string(entry.bytes));
   // Only the lengths of its name and fields matter here: the directory has the rest.
   const std::string header = bytes_at(entry.at, kZipHeaderBytes);
-  if (header.size() < kZipHeaderBytes || header.compare(0, kZipHeaderSign.size(), kZipHeaderSign) != 0)
+  if (header.size() < kZipHeaderBytes || !header.starts_with(kZipHeaderSign))
     return refuse("it is damaged");
   std::uint64_t at = entry.at + kZipHeaderBytes + zip_number(header, 26, 2) + zip_number(header, 28, 2);
 

@@ -259,7 +259,7 @@ void tell_seed_of_abort(int /*signal*/) {
   if (!seed) return;
   constexpr std::string_view kWords = "The program aborted in the random run with seed ";
   std::array<char, 64> line{};
-  char* end = std::copy(kWords.begin(), kWords.end(), line.data());
+  char* end = std::ranges::copy(kWords, line.data()).out;
   end = std::to_chars(end, line.data() + line.size() - 1, *seed).ptr;
   *end++ = '\n';
   platform::write_error_unbuffered({line.data(), static_cast<std::size_t>(end - line.data())});

@@ -49,6 +49,7 @@ std::string name_for_finding(const std::string& file) {
 base::Result<raft::Bug> read_bug(const std::string& name) {
   if (const auto bug = hunt::bug_named(name)) return *bug;
   std::vector<std::string> known;
+  known.reserve(raft::kBugCount);
   for (std::size_t i = 0; i < raft::kBugCount; ++i)
     known.emplace_back(raft::describe(static_cast<raft::Bug>(i)));
   return base::Error{"unknown bug \"" + base::printable(name) + "\"" + json::did_you_mean(name, known) +

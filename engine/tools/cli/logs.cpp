@@ -178,9 +178,7 @@ std::optional<std::string> wait(bool for_input, std::int64_t most_us) {
 // Runs until it is interrupted, or the input ends and no files are watched.
 int follow(const LogsRequest& request, logs::Reader& reader, std::ostream& out, std::ostream& err) {
   std::vector<std::string> paths = request.paths;
-  const auto dash = std::remove(paths.begin(), paths.end(), "-");
-  bool input = dash != paths.end();
-  paths.erase(dash, paths.end());
+  bool input = std::erase(paths, "-") > 0;
   const bool files_too = !paths.empty();
   logs::GrowingFiles files(std::move(paths), reader);
   // After this silence, an election that is still open has failed.

@@ -88,6 +88,7 @@ std::string Admission::problem() const {
            store_error_->message;
   if (!is_waiting()) return {};
   std::vector<std::string> names;
+  names.reserve(missing_.size());
   for (const raft::NodeId id : missing_) names.push_back(base::text("member ", id));
   const std::string waits =
       "waits until it hears from " + base::listed(names) + ", or from a member with a majority";

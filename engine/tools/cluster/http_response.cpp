@@ -91,7 +91,7 @@ BadRequest no_memory() {
 std::string text_of(const Response& response, const Framing& framing, bool with_body) {
   std::string out;
   out.reserve(kUsualHead + response.body.size());
-  const auto add = [&](auto... words) { (out.append(words), ...); };
+  const auto add = [&](const auto&... words) { (out.append(words), ...); };
   add("HTTP/1.1 ", std::to_string(response.status), " ", reason(response.status));
   add("\r\nDate: ", std::string_view(date_now()), "\r\nContent-Type: ", response.type);
   add("\r\nContent-Length: ", std::to_string(response.body.size()), "\r\n");

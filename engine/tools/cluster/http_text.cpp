@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
+#include <ranges>
 
 namespace cluster {
 
@@ -13,7 +14,8 @@ constexpr std::size_t kUsualHeaders = 8;
 }  // namespace
 
 const std::string* Fields::find(std::string_view name) const {
-  const auto at = std::find_if(rbegin(), rend(), [&](const auto& field) { return field.first == name; });
+  const auto at = std::ranges::find_if(*this | std::views::reverse,
+                                       [&](const auto& field) { return field.first == name; });
   return at == rend() ? nullptr : &at->second;
 }
 
@@ -36,8 +38,8 @@ bool Fields::lists(std::string_view name, std::string_view word) const {
 
 std::string lower(std::string_view text) {
   std::string out(text);
-  std::transform(out.begin(), out.end(), out.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  std::ranges::transform(out, out.begin(),
+                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
   return out;
 }
 

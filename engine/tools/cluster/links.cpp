@@ -282,7 +282,7 @@ asio::awaitable<void> Links::receive_messages(Connection& connection, std::strin
     } else if (is_new_frame || connection.is_idle()) {
       connection.set_deadline(kProgressDeadline);
     }
-    if (rest.size() < have) std::copy(rest.begin(), rest.end(), bytes.begin());
+    if (rest.size() < have) std::ranges::copy(rest, bytes.begin());
     have = rest.size();
     // Allocate at most twice what has arrived, whatever length is announced. Free the memory after a large message.
     const std::size_t room = std::max(std::min(needed + kFrameHeaderBytes, 2 * have), have) + kReadAtOnce;

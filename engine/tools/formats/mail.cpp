@@ -176,7 +176,7 @@ void MailReader::take(std::string_view line, bool ends) {
 }
 
 bool MailReader::is_boundary(std::string_view text) {
-  if (text.substr(0, 2) != "--") return false;
+  if (!text.starts_with("--")) return false;
   for (std::size_t i = parts_.size(); i > 0; --i) {
     const std::string& boundary = parts_[i - 1].boundary;
     if (text.substr(2, boundary.size()) != boundary) continue;
@@ -203,7 +203,7 @@ bool MailReader::add_to_head(std::string_view text) {
 void MailReader::end_field() {
   const std::string field = std::exchange(field_, {});
   const std::string name = lowered(field_name(field));
-  if (name.substr(0, 8) != "content-") return;
+  if (!name.starts_with("content-")) return;
   const std::string_view value = trimmed(std::string_view(field).substr(name.size() + 1));
   if (name == "content-transfer-encoding") head_.encoding = lowered(value);
   if (name == "content-disposition") {

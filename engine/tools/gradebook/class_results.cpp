@@ -85,7 +85,7 @@ std::vector<CommonMistake> common_mistakes(const GradeBook& book,
 std::vector<std::string> without_work(const GradeBook& book, const Roster& roster) {
   std::vector<std::string> names;
   for (std::size_t row = 0; row < roster.students.size(); ++row) {
-    if (!roster.students[row].is_person() || roster.first_row(row) != row || book.remarks.count(row) > 0)
+    if (!roster.students[row].is_person() || roster.first_row(row) != row || book.remarks.contains(row))
       continue;
     if (!std::ranges::contains(book.grades, row, &Grade::row))
       names.push_back(roster.students[row].called());

@@ -41,7 +41,7 @@ std::string_view kind_of_file(std::string_view bytes) {
        {"GIF8"sv, "is an image, not a submission"},
        {"\xd0\xcf\x11\xe0"sv, "is a document, not a submission"}}};
   for (const auto& [begins, kind] : kKinds) {
-    if (bytes.substr(0, begins.size()) == begins) return kind;
+    if (bytes.starts_with(begins)) return kind;
   }
   return archive::is_tar(bytes) ? "is packed as tar: unpack it first" : "";
 }
@@ -71,7 +71,7 @@ bool is_receipt(const std::string& name, const std::string& bytes) {
 
 bool is_hidden_file(const std::string& name) {
   return name.empty() || name == "__MACOSX" || name == "Thumbs.db" || name == "desktop.ini" ||
-         name.rfind("~$", 0) == 0 || (name.front() == '.' && name != ".");
+         name.starts_with("~$") || (name.front() == '.' && name != ".");
 }
 
 void Collector::complain(const std::string& name, std::string why) {
@@ -83,7 +83,7 @@ SubmissionFiles Collector::take() {
   for (std::vector<HandedIn>* files : {&found_.files, &found_.unread_files}) {
     for (HandedIn& file : *files) {
       auto folder = senders_.upper_bound(file.file);
-      if (folder != senders_.begin() && file.file.rfind((--folder)->first, 0) == 0)
+      if (folder != senders_.begin() && file.file.starts_with((--folder)->first))
         file.sender = folder->second;
     }
   }
@@ -99,7 +99,7 @@ void Collector::note_submitters(const std::string& folder, const std::string& ya
   const std::vector<std::string> words = base::words_in(yaml);
   for (std::size_t i = 0; i + 1 < words.size() && senders_.size() < kMaxFiles; ++i) {
     const std::string& word = words[i];
-    if (word.rfind("submission_", 0) == 0 && word.back() == ':') {
+    if (word.starts_with("submission_") && word.back() == ':') {
       submission = folder + word.substr(0, word.size() - 1) + "/";
       submitters = 0;
     }

@@ -81,7 +81,7 @@ std::optional<std::string> from_windows_1252(std::string_view bytes) {
 }
 
 base::Result<Table> read_table(const std::string& file, std::string_view bytes) {
-  if (bytes.substr(0, 4) == "PK\3\4" || bytes.substr(0, 4) == "\xd0\xcf\x11\xe0")
+  if (bytes.starts_with("PK\3\4") || bytes.starts_with("\xd0\xcf\x11\xe0"))
     return base::Error{file + ": expected a CSV file, got a workbook or an archive; save the table as CSV"};
   const auto converted = from_windows_1252(bytes);
   if (const std::size_t at = converted ? implausible_word(bytes) : bytes.npos; at != bytes.npos) {
@@ -94,7 +94,7 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
   const auto given = json::GivenText::whole(file, converted ? *converted : bytes, kMostBytes);
   if (!given) return given.error();
   const std::string& text = given->text();
-  const bool names_separator = text.size() > 5 && text.rfind("sep=", 0) == 0;  // a first line for Excel
+  const bool names_separator = text.size() > 5 && text.starts_with("sep=");  // a first line for Excel
   const char separator = names_separator ? text[4] : formats::guess_csv_separator(text);
   const base::Error too_large{file + ": expected at most " + std::to_string(kMaxCells) + " cells"};
   const std::size_t begin = names_separator ? 5 : 0;

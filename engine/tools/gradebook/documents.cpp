@@ -163,7 +163,7 @@ std::string submission_within(const std::string& text) {
 }
 
 std::string unwrapped(std::string bytes) {
-  if (bytes.rfind("{\\rtf", 0) == 0) return submission_within(text_of_rtf(bytes));
+  if (bytes.starts_with("{\\rtf")) return submission_within(text_of_rtf(bytes));
   if (bytes.find("quoted-printable") != kNowhere && bytes.find("hand_in") == kNowhere)
     bytes = formats::decode_quoted_printable(bytes);
   bytes = as_unicode(std::move(bytes));

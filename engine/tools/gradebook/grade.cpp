@@ -116,7 +116,7 @@ class Grader {
     for (const auto& [key, result] : results_) {
       Grade& grade = all.emplace_back(result.best);
       // An exercise that was handed in under both of its names has one column.
-      if (columns_.count(classroom::present_name(grade.exercise)) > 0 && own_.count(grade.exercise) == 0)
+      if (columns_.contains(classroom::present_name(grade.exercise)) && !own_.contains(grade.exercise))
         grade.exercise = classroom::present_name(grade.exercise);
       if (grade.failed_at_first && std::exchange(grade.solved, false))
         grade.says = "Solved, but not with the first answer, which alone counts in this assignment.";
@@ -163,9 +163,8 @@ class Grader {
   void keep(Grade grade, const classroom::SubmittedWork& submitted) {
     columns_.insert(grade.exercise);
     const bool has_id = grade.row && !roster_->students[*grade.row].ids.empty();
-    const Key key{
-        has_id ? roster_->students[*grade.row].ids.front() : grade.student, grade.row,
-        own_.count(grade.exercise) > 0 ? grade.exercise : classroom::present_name(grade.exercise)};
+    const Key key{has_id ? roster_->students[*grade.row].ids.front() : grade.student, grade.row,
+                  own_.contains(grade.exercise) ? grade.exercise : classroom::present_name(grade.exercise)};
     Result& result = results_.try_emplace(key, Result{grade, {}}).first->second;
     if (grade.refused.empty() || result.counts.empty())
       count(result.counts, {submitted.attempts, submitted.seconds, digest_of(submitted.work)});
@@ -199,7 +198,7 @@ class Grader {
               Grade& grade) const {
     if (known == nullptr) {
       const bool is_named =
-          own_.count(submitted.exercise) > 0 || classroom::find_exercise(submitted.exercise) != nullptr;
+          own_.contains(submitted.exercise) || classroom::find_exercise(submitted.exercise) != nullptr;
       grade.refused = is_named ? "it was made with another version of the exercise" : kNoSuchExercise;
       return;
     }
@@ -354,8 +353,8 @@ GradeBook grade(const SubmissionFiles& found, const std::vector<classroom::Exerc
                                                : "submitted a file without exercises of this assignment");
   }
   book.grades = grader.grades();
-  std::copy_if(book.grades.begin(), book.grades.end(), std::back_inserter(book.turns),
-               [](const Grade& grade) { return grade.is_turn(); });
+  std::ranges::copy_if(book.grades, std::back_inserter(book.turns),
+                       [](const Grade& grade) { return grade.is_turn(); });
   const bool counts_turns = set != nullptr && set->counts_turns;
   std::erase_if(book.grades, [&](const Grade& grade) { return grade.is_turn() && !counts_turns; });
   if (told_otherwise_of_turns > 0)

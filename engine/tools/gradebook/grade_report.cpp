@@ -222,7 +222,7 @@ std::string to_gradescope(const GradeBook& book) {
         "upload that file.\n";
   }
   for (const std::string& name : book.exercises) {
-    if (best.count(name) == 0)
+    if (!best.contains(name))
       root["tests"].push_back({{"name", name},
                                {"score", 0},
                                {"max_score", 1},

@@ -329,7 +329,7 @@ void keep_saved_results(const GradeBook& book, const Roster& roster, const Marki
       if (column < saved.size()) *cell = roster.table.rows[row][column];
       ++cell;
     }
-    std::copy(student.saved_sums.begin(), student.saved_sums.end(), cell);
+    std::ranges::copy(student.saved_sums, cell);
   }
   update.report(tables);
 }

@@ -146,7 +146,7 @@ std::string plain_id(std::string_view id) {
     plain.erase(0, open);
   plain.erase(0, plain.find_first_not_of("#='\"<@"));
   plain.resize(plain.find_last_not_of("'\">.,;") + 1);
-  if (plain.rfind("mailto:", 0) == 0) plain.erase(0, 7);
+  if (plain.starts_with("mailto:")) plain.erase(0, 7);
   const std::size_t digits = std::min(plain.find_first_not_of("0123456789"), plain.size());
   const std::string_view rest = std::string_view(plain).substr(digits);
   const bool is_number =
@@ -181,7 +181,7 @@ std::vector<std::string> spellings_of_name(std::string_view name) {
   std::vector<std::string> spellings;
   for (std::size_t i = 0; i < words.size(); ++i) {
     spellings.push_back(run_together(words));
-    std::rotate(words.begin(), words.begin() + 1, words.end());
+    std::ranges::rotate(words, words.begin() + 1);
   }
   return spellings;
 }

@@ -92,7 +92,7 @@ void find_header(Table& table, const std::set<std::string>& handed_in) {
   const auto end = rows.begin() + static_cast<std::ptrdiff_t>(std::min(rows.size(), kMaxAboveHeader));
   const auto has = [](const Row& row, const auto& test) { return std::ranges::any_of(row, test); };
   const auto is_of_student = [&](const Row& row) {
-    return has(row, [&](const std::string& cell) { return handed_in.count(plain_id(cell)) > 0; });
+    return has(row, [&](const std::string& cell) { return handed_in.contains(plain_id(cell)); });
   };
   std::size_t widest = 0;
   for (auto row = rows.begin(); row != end; ++row) widest = std::max(widest, filled_cells(*row));
@@ -115,7 +115,7 @@ void find_header(Table& table, const std::set<std::string>& handed_in) {
 std::optional<std::vector<Row>> erase_sums(Table& table) {
   const Row& header = table.header;
   for (std::optional<std::vector<Row>> sums;;) {
-    const auto found = std::search(header.begin(), header.end(), kSums.begin(), kSums.end());
+    const auto found = std::ranges::search(header, kSums).begin();
     if (found == header.end()) return sums;
     const auto first = found - header.begin();
     sums.emplace();
@@ -173,7 +173,7 @@ std::vector<bool> id_columns(const Table& table, std::set<std::string> wanted) {
       ++filled;
       values.insert(id);
       addresses += id.contains('@') ? 1 : 0;
-      fits = fits || (id.size() >= kShortest && logins.count(login_in(id)) > 0);
+      fits = fits || (id.size() >= kShortest && logins.contains(login_in(id)));
     }
     is_id[column] = (fits || 2 * addresses > filled) && 4 * values.size() >= 3 * filled;
   }

@@ -30,7 +30,7 @@ Rows rows_at(const std::map<std::string, Rows>& index, const std::string& key) {
 // The rows that are in both, or all of `rows` if there are none.
 Rows narrowed(const Rows& rows, const Rows& by) {
   Rows both;
-  std::set_intersection(rows.begin(), rows.end(), by.begin(), by.end(), std::back_inserter(both));
+  std::ranges::set_intersection(rows, by, std::back_inserter(both));
   return both.empty() ? rows : both;
 }
 
@@ -98,8 +98,7 @@ RosterSearch::Found RosterSearch::by_id(const std::string& id) const {
   // Students know their student number, but hardly the system's own.
   const Rows inner = rows_at(inner_, plain);
   if (!found.rows.empty()) {
-    std::set_difference(inner.begin(), inner.end(), found.rows.begin(), found.rows.end(),
-                        std::back_inserter(found.also));
+    std::ranges::set_difference(inner, found.rows, std::back_inserter(found.also));
     return found;
   }
   if (!inner.empty()) return {inner, roster_.students[inner.front()].inner_id == typed};
@@ -117,7 +116,7 @@ RosterSearch::Found RosterSearch::by_id(const std::string& id) const {
   for (const std::string& key : typo_keys(login)) {
     for (const std::size_t row : rows_at(typos_, key)) similar.insert(row);
   }
-  std::copy_if(similar.begin(), similar.end(), std::back_inserter(found.likely), [&](std::size_t row) {
+  std::ranges::copy_if(similar, std::back_inserter(found.likely), [&](std::size_t row) {
     return has_id(row, [&](const std::string& one) { return differs_by_typo(login_in(one), login); });
   });
   return found;

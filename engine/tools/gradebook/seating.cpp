@@ -67,9 +67,8 @@ Seat Seating::place_known(const std::string& id, const RosterSearch::Found& foun
   if (!senders.empty()) {
     const auto has_sent = [&](std::size_t row) { return std::ranges::contains(senders, row); };
     rows.clear();
-    std::copy_if(found.rows.begin(), found.rows.end(), std::back_inserter(rows), has_sent);
-    if (rows.empty())
-      std::copy_if(found.also.begin(), found.also.end(), std::back_inserter(rows), has_sent);
+    std::ranges::copy_if(found.rows, std::back_inserter(rows), has_sent);
+    if (rows.empty()) std::ranges::copy_if(found.also, std::back_inserter(rows), has_sent);
   }
   if (rows.empty()) {  // a copy, or a shared computer: it counts for neither
     const std::string why =
@@ -123,7 +122,7 @@ bool Seating::place_unread(const HandedIn& file, const std::string& why) {
   Rows rows = search_->senders(file.file, file.sender);
   if (rows.empty()) rows = search_->by_id(claimed_id(file)).rows;
   const std::string said =
-      why.rfind(file.file, 0) == 0 ? last_part(file.file) + why.substr(file.file.size()) : why;
+      why.starts_with(file.file) ? last_part(file.file) + why.substr(file.file.size()) : why;
   remark(rows, std::string(base::beginning(said.substr(0, said.find('\n')), kLongestRemark)));
   return !rows.empty();
 }

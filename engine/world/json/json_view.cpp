@@ -12,7 +12,7 @@ namespace {
 
 // Whether an escape continues with these characters after its backslash.
 bool is_escape(std::string_view text) {
-  if (text.front() != 'u') return std::string_view("\"\\/bfnrt").find(text.front()) != text.npos;
+  if (text.front() != 'u') return std::string_view("\"\\/bfnrt").contains(text.front());
   return text.size() > 4 && text.substr(1, 4).find_first_not_of("0123456789abcdefABCDEF") == text.npos;
 }
 

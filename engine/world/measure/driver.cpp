@@ -114,9 +114,8 @@ raft::NodeId Driver::server_for(const std::string& via) const {
   if (via == "follower") {
     std::erase(servers, world_.leader());
     // The seed chooses between followers that are equally near.
-    std::rotate(servers.begin(),
-                servers.begin() + static_cast<std::ptrdiff_t>(request_.seed % servers.size()),
-                servers.end());
+    std::ranges::rotate(servers,
+                        servers.begin() + static_cast<std::ptrdiff_t>(request_.seed % servers.size()));
   } else {
     servers.append_range(cluster.learners);
     if (via != "nearest")

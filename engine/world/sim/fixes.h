@@ -51,8 +51,7 @@ inline constexpr raft::FixRow kWorldFixes[] = {
 // The library's rows, and then the world's.
 inline constexpr auto kFixes = [] {
   std::array<raft::FixRow, std::size(raft::kFixes) + std::size(kWorldFixes)> rows{};
-  std::copy(std::begin(kWorldFixes), std::end(kWorldFixes),
-            std::copy(std::begin(raft::kFixes), std::end(raft::kFixes), rows.begin()));
+  std::ranges::copy(kWorldFixes, std::ranges::copy(raft::kFixes, rows.begin()).out);
   return rows;
 }();
 

@@ -41,7 +41,7 @@ std::vector<ClientMessage> World::client_messages() const {
     if (const auto message = clients_.in_flight(*this, due)) messages.push_back(*message);
   }
   std::ranges::sort(messages);
-  messages.erase(std::unique(messages.begin(), messages.end()), messages.end());
+  messages.erase(std::ranges::unique(messages).begin(), messages.end());
   return messages;
 }
 

@@ -101,7 +101,7 @@ bool World::is_placed_next() const {
 bool World::is_event_next() const {
   if (agenda_.empty() || is_placed_next() || next_timed_action() != nullptr) return false;
   const Due& due = agenda_.next();
-  if (due.kind == Due::Kind::Delivery) return flights().find(due.subject) != flights().end();
+  if (due.kind == Due::Kind::Delivery) return flights().contains(due.subject);
   return due.kind != Due::Kind::Timeout;
 }
 

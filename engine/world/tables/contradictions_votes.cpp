@@ -55,7 +55,7 @@ HeldLogs before_term(const LogTree& tree, const HeldLogs& held, const HeldLog& l
   std::vector<LogId> voters;
   voters.reserve(before.size());
   for (const HeldLog& one : before) voters.push_back(one.at_least);
-  std::sort(voters.rbegin(), voters.rend());
+  std::ranges::sort(voters, std::greater());
   before.push_back(leader);
   before.back().at_least = std::max(leader.log, spare_votes < voters.size() ? voters[spare_votes] : 0);
   return before;

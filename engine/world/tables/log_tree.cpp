@@ -17,7 +17,7 @@ LogTree::LogTree(const Table& table) : entries_(1) {
     for (std::size_t i = 0; i < row.log.size(); ++i) entries_.push_back({row.log[i], raft::Index(i + 1)});
   }
   std::ranges::sort(entries_, is_less_up_to_date);
-  entries_.erase(std::unique(entries_.begin(), entries_.end()), entries_.end());
+  entries_.erase(std::ranges::unique(entries_).begin(), entries_.end());
   parents_.resize(size());
 
   std::map<raft::Term, Period> by_end{{kOpen, {}}};

@@ -173,7 +173,7 @@ std::string expected(const sim::World& world, const Question& question) {
 // Numbers must match completely.
 bool says(const std::string& choice, const std::string& part) {
   const bool is_number = part.find_first_not_of("0123456789") == std::string::npos;
-  return is_number ? choice == part || choice.rfind(part + ":", 0) == 0 : choice.contains(part);
+  return is_number ? choice == part || choice.starts_with(part + ":") : choice.contains(part);
 }
 
 void compare_with_trying_everything(sim::BaseDialect dialect) {

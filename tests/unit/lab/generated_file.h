@@ -27,8 +27,8 @@ inline void expect_generated(const std::string& path, const std::string& wanted)
     std::ofstream(path) << wanted;
     return;
   }
-  const auto differ = std::mismatch(found.begin(), found.end(), wanted.begin(), wanted.end());
-  const std::string same(wanted.begin(), differ.second);
+  const auto differ = std::ranges::mismatch(found, wanted);
+  const std::string same(wanted.begin(), differ.in2);
   const std::size_t line = same.rfind('\n') + 1;
   EXPECT_MESSAGE(is_current, path, " differs from the code, and RAFTARIUM_MAKE=1 would write: ",
                  wanted.substr(line, wanted.find('\n', line) - line));

@@ -32,8 +32,8 @@ const std::string kPlainWords =
     "when whether which while whose will win with without would write writes written x yet you ";
 
 std::string small(std::string text) {
-  std::transform(text.begin(), text.end(), text.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+  std::ranges::transform(text, text.begin(),
+                         [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
   return text;
 }
 
@@ -79,9 +79,9 @@ TEST_CASE("every term is explained in at most two sentences, with a source") {
       if (ends && std::string(".?!").contains(term.says[i])) ++sentences;
     }
     EXPECT(sentences <= 2);
-    const bool known = term.source.find("Raft paper") == 0 ||
-                       term.source.find("Ongaro's dissertation §") == 0 ||
-                       term.source.find("etcd docs, ") == 0;
+    const bool known = term.source.starts_with("Raft paper") ||
+                       term.source.starts_with("Ongaro's dissertation §") ||
+                       term.source.starts_with("etcd docs, ");
     EXPECT(known);
   }
 }

@@ -87,7 +87,7 @@ TEST_CASE("moments appear in the story with their times") {
   sim::TimeUs elected_us = 0;
   for (std::size_t i = 0; i < story.size(); ++i) {
     if (i > 0) EXPECT(story[i].time_us >= story[i - 1].time_us);
-    if (story[i].what.find("**") == 0) told += story[i].what + ' ' + story[i].why + '\n';
+    if (story[i].what.starts_with("**")) told += story[i].what + ' ' + story[i].why + '\n';
     if (story[i].what.contains(" wins term 1")) elected_us = story[i].time_us;
   }
   EXPECT(told == "** Soon ** Look.\n** A leader ** Who?\n** Later ** Well?\n");

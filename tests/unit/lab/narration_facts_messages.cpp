@@ -77,7 +77,7 @@ enum class Fate : std::uint8_t { Arrives, Waits, Lost };
 Fate fate_of(const Said& s) {
   const std::uint64_t id = action(s).message;
   sim::World world = s.after;
-  while (world.flights().count(id) > 0 && world.next_due_us() <= s.after.now_us()) {
+  while (world.flights().contains(id) && world.next_due_us() <= s.after.now_us()) {
     const sim::Flight due = world.flights().at(id);
     world.step();
     // The next action may hold back or drop a message that was about to arrive.
@@ -152,7 +152,7 @@ constexpr Sentence kMessages[] = {
     {"{S}'s {*} is lost.", is_lost},
     {"It was dropped on purpose.",
      [](const Said& s) {
-       return acted(s.after, Kind::Drop) && s.after.flights().count(action(s).message) == 0;
+       return acted(s.after, Kind::Drop) && !s.after.flights().contains(action(s).message);
      }},
     {"{S}'s {*} is delayed by {t}.",
      [](const Said& s) {

@@ -430,7 +430,7 @@ constexpr Sentence kWorld[] = {
        const auto& disk = command(s).disk;
        const bool none = disk.sync_min_us + disk.sync_mean_us == 0;
        const std::string& text = s.words.text.front();
-       return (text.find("no time") == 0) == none && !text.contains(" 0 ms") &&
+       return (text.starts_with("no time")) == none && !text.contains(" 0 ms") &&
               (text.contains("it is full")) == disk.full;
      }},
     {"The next {*} of {S}'s disk will fail: {*}.", done<Kind::FailDisk>},

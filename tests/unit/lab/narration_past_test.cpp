@@ -1,6 +1,7 @@
 // Sentences that depend on earlier steps or on settings: what is lost, who was not told, which lease is unsafe.
 
 #include <algorithm>
+#include <ranges>
 
 #include "lab/telling/leases.h"
 #include "narration_facts.h"
@@ -22,7 +23,8 @@ std::vector<StoryLine> true_story_of(const std::string& fields) {
 
 // Position of the last byte that is not 0.
 std::uint64_t last_written(const std::vector<std::uint8_t>& bytes) {
-  const auto last = std::find_if(bytes.rbegin(), bytes.rend(), [](std::uint8_t byte) { return byte != 0; });
+  const auto last =
+      std::ranges::find_if(bytes | std::views::reverse, [](std::uint8_t byte) { return byte != 0; });
   return static_cast<std::uint64_t>(bytes.rend() - last) - 1;
 }
 

@@ -125,7 +125,7 @@ Account killed_and_moved(const std::string& who, double by_s) {
        {101.51, "cc33 received MsgVoteResp from bb22 at term 3"},
        {101.511, "cc33 became leader at term 3"}}};
   for (EtcdLog& log : members) {
-    const bool moves = log[0].message.find("newRaft " + who) == 0;  // an empty `who` means all
+    const bool moves = log[0].message.starts_with("newRaft " + who);  // an empty `who` means all
     for (logs::EtcdLine& line : log) line.s += 7200 + (moves && line.s > 50 ? by_s : 0);
   }
   return account_of_logs(members);

@@ -172,7 +172,7 @@ void expect_truth(const fs::path& folder) {
     const auto is = [&](const char* words) { return what.contains(words); };
     const auto after = [&](const std::string& words) {
       for (std::size_t next = i + 1; next < facts.size(); ++next) {
-        if (facts[next].what.rfind(words, 0) == 0) return facts[next].time_us;
+        if (facts[next].what.starts_with(words)) return facts[next].time_us;
       }
       return logs::TimeUs{0};
     };
@@ -225,7 +225,7 @@ void expect_stage(const fs::path& folder) {
     // Looks halfway to the next action, when all members have noticed this one.
     const auto until_next = [&](const std::string& words) {
       std::size_t next = i + 1;
-      while (next < facts.size() && facts[next].what.rfind(words, 0) != 0) ++next;
+      while (next < facts.size() && !facts[next].what.starts_with(words)) ++next;
       const logs::TimeUs end_us = next < facts.size() ? facts[next].time_us : account.history.end_us();
       return moments.at(facts[i].time_us + (end_us - facts[i].time_us) / 2);
     };

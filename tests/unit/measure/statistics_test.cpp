@@ -1,7 +1,6 @@
 #include "measure/statistics.h"
 
 #include <algorithm>
-#include <numeric>
 
 #include "base/prng.h"
 #include "measure/numbers.h"
@@ -12,7 +11,7 @@ namespace {
 
 std::vector<std::int64_t> one_to(std::size_t last) {
   std::vector<std::int64_t> values(last);
-  std::iota(values.begin(), values.end(), 1);
+  std::ranges::generate(values, [next = 0] mutable { return ++next; });
   return values;
 }
 

@@ -1,5 +1,7 @@
 // A member never forgets its term and vote, even if its disk loses a sector that had been durable.
 
+#include <algorithm>
+
 #include "storage/vote_file.h"
 
 #include "history.h"
@@ -34,8 +36,7 @@ std::vector<std::uint8_t> changed_copies(const MemoryDisk& disk, const VoteRecor
   auto file = disk.contents(kVoteFileName);
   const auto bytes = encode(record, identity);
   for (std::size_t copy = 0; copy < kVoteCopies; ++copy) {
-    std::copy(bytes.begin(), bytes.end(),
-              file.begin() + static_cast<std::ptrdiff_t>(copy * kVoteCopyDistance));
+    std::ranges::copy(bytes, file.begin() + static_cast<std::ptrdiff_t>(copy * kVoteCopyDistance));
   }
   return file;
 }

@@ -37,7 +37,7 @@ TEST_SUITE("controls") {
   TEST_CASE("no key is one that browsers keep for themselves") {
     for (const Control& control : controls()) {
       for (const std::string key : {control.key, control.other_key}) {
-        if (key.rfind("Ctrl + ", 0) != 0) continue;
+        if (!key.starts_with("Ctrl + ")) continue;
         EXPECT_MESSAGE(!std::string("NPQTW").contains(key.back()), key);
       }
     }
@@ -52,7 +52,7 @@ TEST_SUITE("controls") {
     for (const NotedText& text : screen.written()) told += text.text + " ";
     for (const Control& control : controls()) {
       std::string key = control.key;
-      if (const std::size_t plus = key.rfind("+ "); key.rfind("Shift", 0) == 0) key.erase(0, plus + 2);
+      if (const std::size_t plus = key.rfind("+ "); key.starts_with("Shift")) key.erase(0, plus + 2);
       if (!key.empty()) EXPECT_MESSAGE(told.contains(" " + key + " "), control.name);
     }
     EXPECT(told.contains(" Raftarium " RAFTARIUM_VERSION " "));

@@ -1,6 +1,7 @@
 // Things that a new user looks for: in the palette, in the menus, in an export.
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/encoding.h"
 #include "classroom/catalog/library.h"
@@ -155,8 +156,8 @@ TEST_SUITE("everyday") {
     ui.end();
     ImGui::EndFrame();
     const auto place = [&](std::string_view words) {
-      const auto found = std::find_if(all.rbegin(), all.rend(),
-                                      [&](const NotedText& text) { return text.text.starts_with(words); });
+      const auto found = std::ranges::find_if(
+          all | std::views::reverse, [&](const NotedText& text) { return text.text.starts_with(words); });
       REQUIRE_MESSAGE(found != all.rend(), words);
       return found->at;
     };

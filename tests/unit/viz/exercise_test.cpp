@@ -378,7 +378,7 @@ TEST_SUITE("exercises on the screen") {
       EXPECT(teacher.has("hand_in.student"));
     }
     for (auto& [name, text] : kept) {
-      if (name.rfind("visit ", 0) == 0) text.clear();
+      if (name.starts_with("visit ")) text.clear();
     }
     Student next(kept);
     REQUIRE(next.app().open_link("?set=votes_in_figure_7&exercise=votes_in_figure_7").ok());

@@ -77,8 +77,7 @@ std::string first_difference(const std::string& check, const Snapshot& before, S
   for (const auto& [name, old] : before) {
     const std::string& now = after[name];
     if (now == old) continue;
-    const auto same = static_cast<std::size_t>(
-        std::mismatch(old.begin(), old.end(), now.begin(), now.end()).first - old.begin());
+    const auto same = static_cast<std::size_t>(std::ranges::mismatch(old, now).in1 - old.begin());
     const std::size_t from = same < 60 ? 0 : same - 60;
     return base::text(check, " changes the ", name, "\nbefore: ", old.substr(from, 160),
                       "\nafter:  ", now.substr(from, 160));

@@ -80,7 +80,7 @@ class Impatient : public Screen {
     std::vector<std::string> fit;
     for (const std::string& name : regions()) {
       for (const char* beginning : beginnings) {
-        if (name.rfind(beginning, 0) == 0) fit.push_back(name);
+        if (name.starts_with(beginning)) fit.push_back(name);
       }
     }
     return fit.empty() ? "" : fit[any(fit.size())];

@@ -46,7 +46,7 @@ void expect_legible(Screen& student) {
   std::vector<std::string> names;
   for (const std::string& name : student.regions()) {
     for (const char* kind : {"note.", "asked.", "member.", "cut.label"}) {
-      if (name.rfind(kind, 0) == 0) names.push_back(name);
+      if (name.starts_with(kind)) names.push_back(name);
     }
   }
   names.emplace_back("client");
@@ -128,7 +128,7 @@ TEST_SUITE("lessons") {
         classroom::EventBudget budget;
         REQUIRE(classroom::run_step(*timeline, step, budget).finish().reached);
         for (const auto& answer : step.answers) {
-          const bool praised = answer.why.rfind("Right.", 0) == 0;
+          const bool praised = answer.why.starts_with("Right.");
           EXPECT_MESSAGE(praised == answer.holds.holds(timeline->world()), lesson.name, ": ", answer.says);
         }
       }

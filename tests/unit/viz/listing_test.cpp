@@ -241,7 +241,7 @@ TEST_SUITE("listing") {
     Screen student;
     REQUIRE(student.app().open_lesson("elections").ok());
     student.draw(3);
-    for (int i = 0; student.view("card").find("8 of 8") == std::string::npos; ++i) {
+    for (int i = 0; !student.view("card").contains("8 of 8"); ++i) {
       REQUIRE(i < 20);
       const std::string wanted = student.has("card.next")   ? "card.next"
                                  : student.has("card.hint") ? "card.hint"

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "classroom/catalog/library.h"
@@ -220,13 +221,13 @@ class MarkChecker {
                                              : raft::is_response(reply.type);
       };
       const std::vector<raft::Message>& replies = arrived_[{voter.id, server.id}];
-      EXPECT_MESSAGE(std::any_of(replies.rbegin(), replies.rend(), counts), std::string(about(kind).region),
-                     " counts ", voter.id.value());
+      EXPECT_MESSAGE(std::ranges::any_of(replies | std::views::reverse, counts),
+                     std::string(about(kind).region), " counts ", voter.id.value());
     }
   }
 
   void check_callout(const Frame& frame, const MemberView& server, const Callout& row) {
-    if (row.text.find("or new") == Words::npos) check_tally(frame, server, row.kind, row.tally);
+    if (!row.text.contains("or new")) check_tally(frame, server, row.kind, row.tally);
     if (row.tally.voters.any()) EXPECT(row.tally.voters == set_of(server.status.conf_state.voters));
     if (row.tally.voters.any() && row.tally.old_voters.none())
       EXPECT(row.text.starts_with(in_words(row.tally.share(row.tally.voters))));

@@ -106,7 +106,7 @@ TEST_SUITE("quorum") {
       EXPECT(member.leads_minority);
       if (member.timer_left_us > left_us) ++checks;
       left_us = member.timer_left_us;
-      if (frame.next.find(name) != 0) continue;  // the text is about a candidate then
+      if (!frame.next.starts_with(name)) continue;  // the text is about a candidate then
       CAPTURE(frame.next);
       EXPECT(frame.next.find(name + " reaches 1 of 5, 3 needed: it ") == 0);
       const bool passes = frame.next.contains("still counts servers that it heard from earlier");

@@ -84,7 +84,7 @@ std::size_t fewest_moves(const std::vector<int>& group) {
     const std::size_t moved = std::inner_product(seated.begin(), seated.end(), group.begin(),
                                                  std::size_t{0}, std::plus(), std::not_equal_to());
     if (moved < fewest && can_be_walled(seated, outer)) fewest = moved;
-  } while (std::next_permutation(seated.begin(), seated.end()));
+  } while (std::ranges::next_permutation(seated).found);
   return fewest;
 }
 

@@ -160,7 +160,7 @@ TEST_SUITE("menus") {
     }
     menus.does(
         "load", [&] { menus.choose_by_button("act.ask", "client.load"); },
-        [&] { return menus.frame().story.back().what.find("5 clients begin") == 0; });
+        [&] { return menus.frame().story.back().what.starts_with("5 clients begin"); });
   }
 
   TEST_CASE("the menu of a message drops, delays, duplicates and delivers it") {

@@ -100,7 +100,7 @@ void expect_linked_run(const nlohmann::json& then) {
   Host host = host_with_runner();
   host.share = [&link](const std::string& shared) { link = shared; };
   for (int round = 0; round < 2; ++round) {
-    const std::string opened = link;
+    const std::string opened = link;  // NOLINT(performance-unnecessary-copy-initialization): `link` changes
     CAPTURE(opened);
     Screen screen({1280, 800}, host);
     REQUIRE(screen.app().open_link(opened).ok());

@@ -50,7 +50,7 @@ std::set<std::string> cards(const Screen& screen) {
   std::set<std::string> found;
   for (const std::string& name : screen.regions()) {
     for (const char* kind : {"lesson.", "exercise.", "scenario."}) {
-      if (name.rfind(kind, 0) == 0) found.insert(name);
+      if (name.starts_with(kind)) found.insert(name);
     }
   }
   return found;

@@ -187,6 +187,7 @@ std::string Visitor::seldom_used_of(const std::vector<std::string>& values, cons
 // Rounds have the most states, and scenarios have all commands.
 std::string Visitor::any_address() {
   std::vector<Option> kinds;
+  kinds.reserve(entrances_.addresses.size());
   for (const auto& [kind, addresses] : entrances_.addresses)
     kinds.push_back({kind, {}, kind == "round" ? 5.0 : kind == "scenario" ? 3.0 : 1.0});
   return seldom_used_of(entrances_.addresses.at(seldom_used(kinds)), "load");

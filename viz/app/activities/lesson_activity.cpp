@@ -474,7 +474,7 @@ SettingsAccess LessonActivity::settings() const {
   };
   if (const lab::LessonStep* step = comparing_step()) add(*step);
   if (!names.empty()) return {SettingsAccess::Kind::Named, std::move(names)};
-  std::for_each(lesson_.steps.begin(), lesson_.steps.end(), add);
+  std::ranges::for_each(lesson_.steps, add);
   return {names.empty() ? SettingsAccess::Kind::Hidden : SettingsAccess::Kind::Locked, std::move(names)};
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <ranges>
 #include <utility>
 
 #include "base/encoding.h"
@@ -247,7 +248,7 @@ bool TaskRunner::reopen_exercise(const std::string& name, const lab::Scenario& s
   if (starts(*known)) return true;
   // The session may have begun before the exercise was revised.
   const std::vector<classroom::Exercise> former = classroom::former_versions(name);
-  return std::any_of(former.rbegin(), former.rend(), starts);
+  return std::ranges::any_of(former | std::views::reverse, starts);
 }
 
 void TaskRunner::open_task(const std::string& name) {

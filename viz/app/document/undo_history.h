@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <ranges>
 #include <string>
 #include <utility>
 #include <vector>
@@ -51,8 +52,8 @@ class UndoHistory {
   }
   // Forgets the steps since the document with this serial was left. Returns false if it has no step.
   bool forget_since(std::uint64_t serial) {
-    const auto last = std::find_if(past_.rbegin(), past_.rend(),
-                                   [&](const Step& step) { return step.document.serial == serial; });
+    const auto last = std::ranges::find_if(
+        past_ | std::views::reverse, [&](const Step& step) { return step.document.serial == serial; });
     if (last == past_.rend()) return false;
     past_.erase(last.base(), past_.end());
     return true;

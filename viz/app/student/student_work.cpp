@@ -159,7 +159,7 @@ void StudentWork::add(classroom::SubmittedWork fresh, bool solved) {
 
 void StudentWork::note_followed(const std::string& lesson) {
   // A task with rounds is done when they are, and not at its last page.
-  if (is_following_link_ || chrome_.is_done(lesson) || chrome_.rounds.count(lesson) > 0) return;
+  if (is_following_link_ || chrome_.is_done(lesson) || chrome_.rounds.contains(lesson)) return;
   const classroom::OwnTask* own = imported_.find(lesson);
   record(event::Finished{own != nullptr ? progress_key(*own) : lesson});
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 #include "viz/drawing/text.h"
@@ -142,7 +143,7 @@ class CalloutList {
   // A leader has forgotten its votes. They stay in sight until a follower has replied.
   void add_won_election() {
     const auto won =
-        std::find_if(frame_.leaders.rbegin(), frame_.leaders.rend(), [&](const lab::LeaderTerm& one) {
+        std::ranges::find_if(frame_.leaders | std::views::reverse, [&](const lab::LeaderTerm& one) {
           return one.node == member_.id && one.term == status_.hard_state.term && one.voters.any();
         });
     const auto has_replied = [&](const raft::ProgressView& peer) {
@@ -309,7 +310,7 @@ class CalloutList {
     const Focus* focus = frame_.focus.get();
     const bool is_loaded = frame_.clock && focus != nullptr && focus->topic == lab::Topic::Load;
     const auto read =
-        std::find_if(frame_.requests.rbegin(), frame_.requests.rend(), [&](const RequestView& one) {
+        std::ranges::find_if(frame_.requests | std::views::reverse, [&](const RequestView& one) {
           const bool is_replaced = frame_.requests.back().sent_us > one.done_us;
           return one.stale && one.node == member_.id && !is_loaded &&
                  ((is_recent(frame_, one.done_us) && !is_replaced) ||

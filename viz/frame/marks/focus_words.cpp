@@ -2,6 +2,7 @@
 // here, with the frame's numbers.
 
 #include <algorithm>
+#include <ranges>
 
 #include "sim/attempts.h"
 #include "viz/drawing/sentences.h"
@@ -243,10 +244,9 @@ bool serves_request(const Frame& frame, const RequestView& request, const Messag
   const MemberView* leader =
       asked != nullptr ? find_member(frame, asked->status.soft_state.leader) : nullptr;
   if (leader == nullptr) return false;
-  const auto entry =
-      std::find_if(leader->entries.rbegin(), leader->entries.rend(), [&](const EntryView& one) {
-        return one.client == request.client || sim::are_attempts_of_one_request(one.client, request.client);
-      });
+  const auto entry = std::ranges::find_if(leader->entries | std::views::reverse, [&](const EntryView& one) {
+    return one.client == request.client || sim::are_attempts_of_one_request(one.client, request.client);
+  });
   const raft::Index index = entry != leader->entries.rend() ? entry->index : leader->status.last_index;
   if (entry == leader->entries.rend() && request.written) return false;
   return m.type == Type::MsgAppResp

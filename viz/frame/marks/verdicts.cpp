@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 #include "base/text.h"
@@ -446,10 +447,11 @@ void add_verdict(const ReplayedStep& step, DecisionMark& mark) {
   mark.timer = effect_on_timer(step, mark);
 
   // Of equally telling ones, the last is the effect of the others.
-  const auto gist = std::max_element(all.rbegin(), all.rend(),
-                                     [](const auto& a, const auto& b) { return a.weight < b.weight; })
-                        .base() -
-                    1;
+  const auto gist =
+      std::ranges::max_element(all | std::views::reverse,
+                               [](const auto& a, const auto& b) { return a.weight < b.weight; })
+          .base() -
+      1;
   mark.gist = static_cast<const DecisionMark::Sentence&>(*gist);
   if (!mark.mistake.empty()) mark.gist.why = mark.mistake;
   // An election, for example, has its reason in the timeout before it.

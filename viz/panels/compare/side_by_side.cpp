@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 #include "viz/drawing/text.h"
@@ -50,9 +51,9 @@ lab::LeaderChange leadership_of(const SideView& side) {
 std::string_view last_turn_of(const SideView& side) {
   const Frame& frame = *side.frame;
   const std::uint64_t change_event = leadership_of(side).event;
-  const auto turn = std::find_if(frame.story.rbegin(), frame.story.rend(), [&](const lab::StoryLine& line) {
-    return line.turns || line.event == change_event;
-  });
+  const auto turn = std::ranges::find_if(
+      frame.story | std::views::reverse,
+      [&](const lab::StoryLine& line) { return line.turns || line.event == change_event; });
   if (turn != frame.story.rend()) return turn->what;
   return frame.story.empty() ? std::string_view() : frame.story.back().what;
 }

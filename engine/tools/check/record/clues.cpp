@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "base/encoding.h"
@@ -280,7 +281,7 @@ class ClueFinder {
     std::vector<NodeId> lacking = servers_without({term, change.index});
     if (clues_.knows_logs && 2 * lacking.size() >= servers_.size()) {
       std::vector<std::string> names(lacking.size());
-      std::transform(lacking.begin(), lacking.end(), names.begin(), server_name);
+      std::ranges::transform(lacking, names.begin(), server_name);
       note(at_, base::listed(names) + (names.size() == 1 ? " does" : " do") + " not have this entry");
       for (const NodeId server : lacking) blame_stale_reply(self.peers[server], change.index);
       change.lacking = std::move(lacking);
@@ -304,7 +305,7 @@ class ClueFinder {
              });
     };
     const std::vector<std::size_t> replies = std::exchange(peer.stale_replies, {});
-    const auto reply = std::find_if(replies.rbegin(), replies.rend(), reaches);
+    const auto reply = std::ranges::find_if(replies | std::views::reverse, reaches);
     if (reply != replies.rend()) note(*reply, "", cause::kStaleReplyCounted);
   }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <string_view>
 #include <vector>
 
@@ -69,7 +70,7 @@ std::optional<Deafness> deafness_of(const Recording& recording, const Steps& ste
 // The lines of `said` from the start of the last failure that it reports. Empty if it reports none.
 std::vector<std::size_t> last_failure_in(const Recording& recording, const std::vector<std::size_t>& said) {
   const auto is_mark = [&](std::size_t at) { return begins_failure(recording.lines[at]); };
-  const auto last = std::find_if(said.rbegin(), said.rend(), is_mark);
+  const auto last = std::ranges::find_if(said | std::views::reverse, is_mark);
   if (last == said.rend()) return {};
   const TimeUs time_us = recording.lines[*last].time_us;
   const TimeUs slack_us = recording.real_time ? kTraceUs : 0;

@@ -189,7 +189,7 @@ std::string to_ndjson(const Recording& recording) {
 base::Result<Recording> parse_recording(const std::string& file, std::string_view text) {
   // UTF-8 is not validated, because a recording keeps the bytes that its program printed.
   std::optional<json::GivenText> decoded;
-  if (text.substr(0, 4).find('\0') != text.npos) {
+  if (text.substr(0, 4).contains('\0')) {
     auto given = json::GivenText::whole(file, text, kMaxFileBytes);
     if (!given) return given.error();
     text = decoded.emplace(std::move(*given)).text();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <ranges>
 #include <utility>
 
 #include "base/check.h"
@@ -60,8 +61,7 @@ base::Result<sim::Command> Run::resolve(sim::Command command) {
   };
   stand_for(command.node);
   stand_for(command.peer);
-  std::vector<NodeId> others;
-  for (const Server& one : servers_) others.push_back(one.id);
+  auto others = servers_ | std::views::transform(&Server::id) | std::ranges::to<std::vector>();
   for (auto& group : command.groups) {
     for (NodeId& node : group) {
       stand_for(node);

@@ -4,6 +4,7 @@
 // It is no part of the scenario, so shortening cannot make a run fail by leaving out a repair.
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "base/encoding.h"
@@ -64,8 +65,7 @@ void Run::play_ending() {
   repair();
   // Slow links have queued up messages since the ending began, and healing has put them in order again.
   if (cluster().has("one_network")) network_.forget_queues();
-  std::vector<NodeId> all;
-  for (const Server& one : servers_) all.push_back(one.id);
+  const auto all = servers_ | std::views::transform(&Server::id) | std::ranges::to<std::vector>();
   audit_.expect_commit();
   demand(all);
   if (setup_.elections_only) return demand_events();

@@ -38,7 +38,7 @@ std::optional<As> position_in(const List& list, const Value& value) {
   return found == std::end(list) ? std::nullopt : std::optional(static_cast<As>(found - std::begin(list)));
 }
 template <class T, class... Others>
-bool is_one_of(T value, Others... others) {
+bool is_one_of(const T& value, const Others&... others) {
   return ((value == others) || ...);
 }
 template <class List, class Test>

@@ -209,7 +209,7 @@ std::size_t Pattern::take(std::size_t step, std::string_view text, std::size_t a
   const std::size_t end = end_of_field(step, text, at);
   if (end == kNone) return kNone;
   std::string_view value = text.substr(at, end - at);
-  if (type == Type::Server && value.substr(0, 1) == "{") {
+  if (type == Type::Server && value.starts_with("{")) {
     // "{Voter vault-2 10.0.0.2:8201}"
     Scan server(value.substr(1, value.find('}') - 1));
     server.take_word();

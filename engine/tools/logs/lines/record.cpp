@@ -198,7 +198,7 @@ void take_syslog(std::string_view& text, Record& record) {
 // Takes "INFO", "Warning:" or "[info]". Returns it with its brackets, or an empty text.
 std::string_view take_level(Scan& scan) {
   const std::string_view text = trimmed(scan.rest()).substr(0, 16);
-  const bool bracketed = text.substr(0, 1) == "[";
+  const bool bracketed = text.starts_with("[");
   const std::size_t end = bracketed ? text.find(']') : text.find_first_of(" \t:");
   if (end == kNone || !is_level(bracketed ? trimmed(text.substr(1, end - 1)) : text.substr(0, end)))
     return {};

@@ -71,7 +71,7 @@ History::History(Collection found, std::string_view group) : found_(std::move(fo
   put_in_order(found_);
   drop_duplicates(false);
   std::vector<std::uint32_t> run_of(found_.processes.size());
-  std::iota(run_of.begin(), run_of.end(), 0U);
+  std::iota(run_of.begin(), run_of.end(), 0U);  // NOLINT(modernize-use-ranges): libc++ 19
   for (Member& member : members_.all) join_runs(member, run_of);
   if (!found_.events.empty()) end_us_ = found_.until_us;
   for (Event& event : found_.events) {
@@ -143,13 +143,13 @@ MemberList History::members_of(const std::vector<Names::Id>& names) const {
   MemberList members = mapped(names, [this](Names::Id name) { return member_named(name); });
   std::erase(members, kNobody);
   std::ranges::sort(members);
-  members.erase(std::unique(members.begin(), members.end()), members.end());
+  members.erase(std::ranges::unique(members).begin(), members.end());
   return members;
 }
 
 MemberList History::everyone() const {
   MemberList all(members().size());
-  std::iota(all.begin(), all.end(), 0U);
+  std::iota(all.begin(), all.end(), 0U);  // NOLINT(modernize-use-ranges): libc++ 19
   return all;
 }
 

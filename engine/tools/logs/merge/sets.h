@@ -13,7 +13,7 @@ class Sets {
  public:
   // At first, each name is a set of its own.
   explicit Sets(std::size_t names) : parent_(names) {
-    std::iota(parent_.begin(), parent_.end(), Names::Id{0});
+    std::iota(parent_.begin(), parent_.end(), Names::Id{0});  // NOLINT(modernize-use-ranges): libc++ 19
   }
   // Returns the name that represents the set of `name`.
   Names::Id of(Names::Id name) {

@@ -46,6 +46,7 @@ void complete_dates(Collection& found) {
 // Returns pairs of events with a known order: neighbours in a log, or a message sent and received.
 std::vector<Message> causes_and_effects(Collection& found) {
   std::vector<Event*> in_logs;
+  in_logs.reserve(found.events.size());
   for (Event& event : found.events) in_logs.push_back(&event);
   std::ranges::stable_sort(in_logs, {}, [&](const Event* event) {
     return std::tuple(event->self, found.processes[event->process].first_us, event->process,

@@ -1,5 +1,7 @@
 #include "logs/tell/at_moment.h"
 
+#include <algorithm>
+
 namespace raftarium::logs {
 
 namespace {
@@ -164,9 +166,10 @@ void Moments::find_turns() {
   };
   std::ranges::stable_sort(turns_, {},
                            [&](const Turn& one) { return std::pair(one.time_us, -weight(one)); });
-  turns_.erase(std::unique(turns_.begin(), turns_.end(),
-                           [](const Turn& a, const Turn& b) { return a.time_us == b.time_us; }),
-               turns_.end());
+  turns_.erase(
+      std::ranges::unique(turns_, [](const Turn& a, const Turn& b) { return a.time_us == b.time_us; })
+          .begin(),
+      turns_.end());
 }
 
 Moment Moments::at(TimeUs time_us) const {

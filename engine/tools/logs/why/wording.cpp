@@ -123,7 +123,7 @@ class Filler {
 std::string check_slot(std::string_view text, const Phrases& phrases) {
   if (text.empty()) return "expected a value between { and }";
   if (text[0] == '@')
-    return phrases.count(text.substr(1)) > 0 ? "" : base::text("unknown phrase \"", text.substr(1), '"');
+    return phrases.contains(text.substr(1)) ? "" : base::text("unknown phrase \"", text.substr(1), '"');
   const bool is_condition = text[0] == '?' || text[0] == '!';
   const Slot slot(text);
   if (!is_condition && !lists(kFieldsOfFacts, slot.field))

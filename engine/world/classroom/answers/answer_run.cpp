@@ -86,6 +86,7 @@ base::Error endless_step(const lab::AnswerStep& step, std::size_t number, const 
 
 base::Error unknown_rule(const std::string& name) {
   std::vector<std::string> names;
+  names.reserve(raft::kRuleCount);
   for (std::size_t i = 0; i < raft::kRuleCount; ++i)
     names.emplace_back(lab::rule_text(static_cast<raft::Rule>(i)).name);
   return {base::text("unknown rule: ", name, json::did_you_mean(name, names),

@@ -292,7 +292,7 @@ void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run
   if (!goal) return;
   setup.name = run.variants.front().name;
   setup.shared = 0;
-  Puzzle puzzle{std::move(setup), std::move(*goal)};
+  Puzzle puzzle{std::move(setup), std::move(goal)};
   reader.within("turn", [&] {
     puzzle.task = reader.text(turn, "", "task", kMaxWords, true);
     puzzle.promise =
@@ -427,7 +427,7 @@ std::string take_short_answer(std::vector<Paragraph>& text) {
   std::string lead;
   for (auto one = phrases.begin(); one != end; ++one) lead += one->text;
   if (lead.empty()) return {};
-  if (end != phrases.end() && std::string_view(".!?").find(lead.back()) == lead.npos) {
+  if (end != phrases.end() && !std::string_view(".!?").contains(lead.back())) {
     if (end->text.find_first_of(".!?") != 0) return {};
     const std::size_t marks = std::min(end->text.find_first_not_of(".!?"), end->text.size());
     lead += end->text.substr(0, marks);  // "**Yes**."

@@ -358,8 +358,8 @@ Work next_attempt(const Exercise& exercise, std::string_view student, const Work
 base::Result<Work> perform(const Exercise& exercise, const Sample& sample) {
   Work work{sample.answer, std::nullopt, sample.reason, exercise.round};
   if (!exercise.level.empty()) {
-    std::vector<sim::Choice> choices;
-    for (const DecisionPoint& point : exercise.decisions) choices.push_back(point.right);
+    const auto choices =
+        exercise.decisions | std::views::transform(&DecisionPoint::right) | std::ranges::to<std::vector>();
     work.recording = play_game(exercise, choices);
   }
   const bool is_solution = exercise.in_a_row() > 1 && sample.answer == exercise.samples.front().answer;

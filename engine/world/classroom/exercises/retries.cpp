@@ -47,6 +47,7 @@ Retries retries_of_level(const Exercise& level) {
   constexpr std::size_t kGames = 40;
   const Level& kind = level_named(level.level);
   std::vector<std::vector<DecisionPoint>> games;
+  games.reserve(kGames);
   for (std::uint32_t round = 0; round < kGames; ++round)
     games.push_back(game_of(kind, seed_for(level, "student", round)).decisions);
   const RetrySimulation simulation{kGames, kDecisionsOfALevel, kDecisionsOfALevel};

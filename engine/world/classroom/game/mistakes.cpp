@@ -161,7 +161,7 @@ std::vector<MistakeKind> mistakes_in(const DecisionPoint& point, const sim::Choi
     if (applies(point, prompt, point.right) || commits)
       mistakes.push_back(MistakeFinder(point, choice).in(prompt));
   }
-  mistakes.erase(std::unique(mistakes.begin(), mistakes.end()), mistakes.end());
+  mistakes.erase(std::ranges::unique(mistakes).begin(), mistakes.end());
   const auto rank = [](MistakeKind kind) {
     return std::pair(!is_dangerous(kind), text_of(kind).limit != nullptr);
   };

@@ -20,7 +20,7 @@ std::string in_lower_case(std::string text) {
 
 std::vector<std::string> MoveKind::spellings() const {
   std::vector<std::string> all{sim::describe(action), in_lower_case(button), in_lower_case(words)};
-  all.erase(std::unique(all.begin(), all.end()), all.end());
+  all.erase(std::ranges::unique(all).begin(), all.end());
   return all;
 }
 

@@ -46,7 +46,7 @@ std::vector<std::vector<raft::NodeId>> subsets(const std::vector<raft::NodeId>& 
     for (std::size_t i = 0; i < nodes.size(); ++i) {
       if (chosen[i]) found.back().push_back(nodes[i]);
     }
-  } while (found.size() < most && std::prev_permutation(chosen.begin(), chosen.end()));
+  } while (found.size() < most && std::ranges::prev_permutation(chosen).found);
   return found;
 }
 

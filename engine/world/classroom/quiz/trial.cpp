@@ -93,7 +93,7 @@ bool Trial::deliver(std::uint64_t message) {
   sim::Command deliver = classroom::act(Kind::Deliver);
   deliver.message = message;
   if (!act(deliver)) return false;
-  return run(0, [&](const sim::World& world) { return world.flights().count(message) == 0; });
+  return run(0, [&](const sim::World& world) { return !world.flights().contains(message); });
 }
 
 void Trial::lose_messages() {

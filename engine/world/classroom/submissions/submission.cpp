@@ -239,8 +239,8 @@ bool add_stored_item(const std::string& item, Submission& work) {
     read.turns.push_back(read_submitted_turn(fields, text->root(), ""));
   }
   if (fields.complaints() > 0) return false;
-  std::move(read.exercises.begin(), read.exercises.end(), std::back_inserter(work.exercises));
-  std::move(read.turns.begin(), read.turns.end(), std::back_inserter(work.turns));
+  std::ranges::move(read.exercises, std::back_inserter(work.exercises));
+  std::ranges::move(read.turns, std::back_inserter(work.turns));
   return true;
 }
 

@@ -66,7 +66,7 @@ std::vector<const lab::ChangeableRule*> guilty_rules(const lab::Scenario& run, b
   if (guilty.size() < 2) return guilty;
   // A rule that never departs in this run is cleared first, even if it would do harm in place of the others.
   const std::vector<sim::Mistake> departures = replay(run, run.duration_us + 1).first_departures();
-  std::stable_partition(guilty.begin(), guilty.end(), [&](const lab::ChangeableRule* rule) {
+  std::ranges::stable_partition(guilty, [&](const lab::ChangeableRule* rule) {
     return std::ranges::none_of(departures, [&](const sim::Mistake& one) {
       return one.ruling && one.ruling->condition == rule->condition;
     });

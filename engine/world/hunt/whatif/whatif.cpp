@@ -172,7 +172,7 @@ std::string course_of_standstill(const lab::Scenario& run) {
   std::size_t won = 0;
   script.wait(run.duration_us - world.now_us(), [&] {
     const std::vector<raft::NodeId> before = std::exchange(leading, leaders());
-    if (!std::includes(before.begin(), before.end(), leading.begin(), leading.end())) ++won;
+    if (!std::ranges::includes(before, leading)) ++won;
     return false;
   });
   std::string states;

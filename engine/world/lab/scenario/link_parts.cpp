@@ -64,9 +64,9 @@ bool is_any_link(std::string_view text) {
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   if (first == std::string_view::npos) return false;
   text.remove_prefix(first);
-  const bool begins = text.front() == '?' || text.substr(0, 3) == "#s=" || text.substr(0, 3) == "#h=" ||
-                      text.substr(0, 3) == "#t=" || text.substr(0, 3) == "#e=" ||
-                      text.substr(0, 3) == "#d=" || text.substr(0, 4) == "http";
+  const bool begins = text.front() == '?' || text.starts_with("#s=") || text.starts_with("#h=") ||
+                      text.starts_with("#t=") || text.starts_with("#e=") || text.starts_with("#d=") ||
+                      text.starts_with("http");
   return begins && text.find_first_of("?#") < text.find_first_of(" {\"");
 }
 

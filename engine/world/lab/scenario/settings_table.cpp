@@ -153,6 +153,7 @@ SettingInfo info_of(const sim::Setting& field, const std::string& name) {
 
 std::vector<SettingInfo> unworded_settings() {
   std::vector<std::string> bugs;
+  bugs.reserve(raft::kBugCount);
   for (std::size_t i = 0; i < raft::kBugCount; ++i)
     bugs.emplace_back(raft::describe(static_cast<raft::Bug>(i)));
   const auto timer = [](const char* name, SettingKind kind) {

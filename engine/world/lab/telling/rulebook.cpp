@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace raftarium::lab {
 
@@ -455,8 +456,8 @@ constexpr std::array<RuleSwitch, raft::kBugCount> kRuleSwitches{{
 std::span<const RuleSection> rule_sections() { return kRuleSections; }
 
 const RuleSection& section_of(Rule rule) {
-  return *std::find_if(kRuleSections.rbegin(), kRuleSections.rend(),
-                       [rule](const RuleSection& section) { return section.first <= rule; });
+  return *std::ranges::find_if(kRuleSections | std::views::reverse,
+                               [rule](const RuleSection& section) { return section.first <= rule; });
 }
 
 const RuleText& rule_text(Rule rule) { return kRuleTexts.at(static_cast<std::size_t>(rule)); }

@@ -100,7 +100,7 @@ std::string ActionTracker::why_unused(const sim::World& world, std::size_t actio
                                                                            : " wrote no entry after it");
   }
   const storage::MemoryDisk* disk = world.disk(fault->node);
-  if (disk == nullptr || disk->next_faults().count(fault->call) == 0) return {};
+  if (disk == nullptr || !disk->next_faults().contains(fault->call)) return {};
   const std::string call = storage::describe(fault->call);
   return world.name(fault->node) + "'s disk had no " + call + " after it" +
          (fault->call == storage::DiskOp::Read ? ": a disk is read only when its server starts" : "");

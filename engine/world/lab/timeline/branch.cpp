@@ -76,9 +76,8 @@ Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t mome
   const auto is_past = [&](const Checkpoint& checkpoint) {
     return checkpoint->world().steps() <= item.step && checkpoint->world().now_us() <= item.time_us;
   };
-  std::copy_if(parent.checkpoints.begin(), parent.checkpoints.end(), std::back_inserter(child.checkpoints),
-               is_past);
-  std::copy_if(parent.recent.begin(), parent.recent.end(), std::back_inserter(child.recent), is_past);
+  std::ranges::copy_if(parent.checkpoints, std::back_inserter(child.checkpoints), is_past);
+  std::ranges::copy_if(parent.recent, std::back_inserter(child.recent), is_past);
   child.marks = records_until(parent.marks, moments_before, item.time_us);
   child.story = records_until(parent.story, moments_before, item.time_us);
   child.disk_work = records_until(parent.disk_work, moments_before, item.time_us);

@@ -1,6 +1,7 @@
 #include "lab/timeline/history.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace raftarium::lab {
@@ -57,8 +58,8 @@ void note_rejected_probes(const sim::World& world, History& history) {
 
 void note_leading(std::vector<LeaderTerm>& terms, raft::NodeId node, raft::Term term, sim::TimeUs time_us,
                   std::uint64_t event) {
-  const auto own =
-      std::find_if(terms.rbegin(), terms.rend(), [&](const LeaderTerm& one) { return one.node == node; });
+  const auto own = std::ranges::find_if(terms | std::views::reverse,
+                                        [&](const LeaderTerm& one) { return one.node == node; });
   if (own != terms.rend() && own->until_event == 0) {
     if (own->term == term) return;
     own->until_us = time_us;
@@ -95,7 +96,7 @@ void HistoryWriter::note_log(const sim::World& world, raft::NodeId node, Server&
     const raft::Entries now = entries_between(member, entry.index, std::min(entry.index, last));
     return !now.empty() && now.front().term == entry.term;
   };
-  const auto gone = std::find_if(tail.rbegin(), tail.rend(), is_still_there).base();
+  const auto gone = std::ranges::find_if(tail | std::views::reverse, is_still_there).base();
   if (history != nullptr && gone != tail.end()) {
     const raft::Index from = truncated != nullptr ? truncated->raft.entry.index : last + 1;
     history->log_changes.push_back({cause_of_loss(world, node, was_down), world.now_us(), world.moments(),

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <span>
 #include <string>
 #include <utility>
@@ -187,7 +188,7 @@ std::vector<FiredTrigger> PendingTriggers::pull(const sim::World& world) {
   std::vector<std::uint32_t> due;
   for (const std::size_t queue : awake_) collect(queue, world, due);
   std::ranges::sort(due);
-  due.erase(std::unique(due.begin(), due.end()), due.end());
+  due.erase(std::ranges::unique(due).begin(), due.end());
   tries_ += awake_.size() + due.size();
   std::vector<FiredTrigger> fired;
   for (const std::uint32_t action : due) {
@@ -196,7 +197,7 @@ std::vector<FiredTrigger> PendingTriggers::pull(const sim::World& world) {
     if (!message) continue;
     fired.push_back({action, *message});
     std::vector<std::uint32_t>& actions = queues_[index_->queue_of[action]].actions;
-    actions.erase(std::find(actions.rbegin(), actions.rend(), action).base() - 1);
+    actions.erase(std::ranges::find(actions | std::views::reverse, action).base() - 1);
     --pending_;
   }
   if (!fired.empty())

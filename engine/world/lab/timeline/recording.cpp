@@ -36,7 +36,7 @@ Scenario Timeline::recording(bool trail) const {
       std::vector<std::string> lines = trail_of(again.world());
       for (const std::string& line : lines) bytes += line.size() + kAround;
       if (recording.trail.size() + lines.size() > kMaxTrail || bytes > kMaxTrailBytes) break;
-      std::move(lines.begin(), lines.end(), std::back_inserter(recording.trail));
+      std::ranges::move(lines, std::back_inserter(recording.trail));
     }
   }
   out.recording = std::move(recording);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <ranges>
 #include <utility>
 
 #include "base/strings.h"
@@ -194,8 +195,8 @@ base::Status settle_pairs(Sheet& sheet, ServerRows& servers) {
   std::size_t row = 0;
   for (const ServerRow& server : servers) {
     const std::vector<TextEntry>& entries = server.parsed.entries;
-    const auto pair = std::find_if(entries.rbegin(), entries.rend(),
-                                   [](const TextEntry& entry) { return !entry.fields.empty(); });
+    const auto pair = std::ranges::find_if(entries | std::views::reverse,
+                                           [](const TextEntry& entry) { return !entry.fields.empty(); });
     if (pair == entries.rend()) continue;
     if (consists_of(pair->text, "0123456789.:/, ") &&
         std::ranges::any_of(entries, [](const TextEntry& entry) { return entry.term.has_value(); }))
