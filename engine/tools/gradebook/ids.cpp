@@ -73,7 +73,7 @@ char32_t plain_letter(char32_t code) {
   if (is_within(code, 'A', 26)) return code + 0x20;
   if (code < 0x80 || code > 0xffff) return code;
   const std::size_t at = kLetterForms.find(static_cast<char16_t>(code));
-  return at == std::u16string_view::npos ? code : kLetterForms[kLetterForms.rfind(u' ', at) + 1];
+  return at == std::u16string_view::npos ? code : char32_t{kLetterForms[kLetterForms.rfind(u' ', at) + 1]};
 }
 
 // The letter that two codes form, or 0. macOS stores the names of files decomposed. Unlike accents, these marks tell
@@ -88,7 +88,8 @@ char32_t composed(char32_t letter, char32_t mark) {
   if (mark == 0x3099 && is_in(kVoiceableKana)) return letter + 1;
   if (mark == 0x309a && is_in(u"はひふへほハヒフヘホ")) return letter + 2;
   for (std::size_t at = 0; at < kCompositions.size(); at += 3) {
-    if (kCompositions[at] == letter && kCompositions[at + 1] == mark) return kCompositions[at + 2];
+    if (char32_t{kCompositions[at]} == letter && char32_t{kCompositions[at + 1]} == mark)
+      return kCompositions[at + 2];
   }
   return 0;
 }
