@@ -91,6 +91,7 @@ install_tool() {
     clang-22)
       main=clang++
       wrap "$prefix" $main clang++ "--no-default-config --sysroot=/"
+      ln -s bin/ld.lld "$prefix/ld.lld-22"
       ;;
     clang-tidy-22)
       main=clang-tidy

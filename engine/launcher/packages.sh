@@ -12,7 +12,7 @@ packages_page="$packages_common emscripten nodejs esbuild python3"
 packages_web="$packages_page doctest-dev python3-fonttools"
 packages_manual="mkdocs python3-markdown-it python3-pygments"
 # The last two have the licences of MinGW-w64's libraries.
-packages_windows="$packages_common python3-fonttools g++-mingw-w64-x86-64-posix mingw-w64-common gcc-mingw-w64-base"
+packages_windows="$packages_common python3-fonttools g++-mingw-w64-x86-64-posix mingw-w64-common libstdc++6"
 packages_fresh="debootstrap debian-archive-keyring"
 packages_wine="wine wine64"
 packages_clang="clang-22 libclang-rt-22-dev| lld-22|"
@@ -48,7 +48,6 @@ other_names="
   libstdc++6                  libstdc++-static             -                   -
   g++-mingw-w64-x86-64-posix  mingw64-gcc-c++              mingw-w64-gcc       -
   mingw-w64-common            mingw64-winpthreads-static   -                   -
-  gcc-mingw-w64-base          -                            -                   -
   ninja-build                 ninja-build                  ninja               ninja
   nlohmann-json3-dev          json-devel                   nlohmann-json       nlohmann-json
   libutfcpp-dev               -                            -                   -

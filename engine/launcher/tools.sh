@@ -38,7 +38,7 @@ programs_of() {
     nodejs) echo node npm npx ;;
     emscripten) echo em++ emcc em-config ;;
     g++-mingw-*) echo x86_64-w64-mingw32-{g++,gcc,ar,ranlib,windres,objdump,strip} ;;
-    clang-22) echo clang++-22 ;;
+    clang-22) echo clang++-22 ld.lld-22 ;;
     *) echo "$1" ;;
   esac
 }

@@ -120,7 +120,7 @@ def test_conda_forge_has_the_rest(old, client):
     done = old.call("build")
     assert done.returncode == 0 and not old.called("apt-get"), done
     assert done.stderr.startswith("Installing cmake 4.4, g++ 16 from conda-forge") and "up to 255 MB.\n" in done.stderr
-    assert seen(old).count("conda (GCC) 16.2.0") == 3
+    assert seen(old).count("--sysroot=/ ") == 3  # c++, g++ and cc are conda-forge's, with the system's libraries
     assert not list(old.home.iterdir()) and not (old.repository / "build/tools/client").exists()
     again = old.call("build")
     assert again.returncode == 0 and again.stderr == "" and len(old.called("client")) == 2, again
