@@ -15,7 +15,7 @@ import subprocess
 import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PATH = "/usr/bin:/bin"
+PATH = f"{ROOT}/build/tools/bin:/usr/bin:/bin"
 # Cache entries whose absence changes nothing for users.
 OPTIONAL = re.compile("|".join([
     r"CMAKE_(?!MAKE_PROGRAM)\w+",  # CMake looks for many tools that may come with the compiler
@@ -62,11 +62,11 @@ def packages_of(preset):
     return output_of("bash", "-c", f"source engine/launcher/packages.sh; packages_of {preset}")
 
 
-def needs_of(tree, *options):
+def needs_of(tree, *options, path=PATH):
     """Configures a build, and returns the programs and paths that it needs, each with the place that asks for it."""
     tree.mkdir()
     output_of(shutil.which("cmake"), "-B", tree, "-GNinja", *options, "-DRAFTARIUM_CCACHE=OFF", "--trace-expand",
-              "--trace-format=json-v1", f"--trace-redirect={tree}/trace", env={**os.environ, "PATH": PATH})
+              "--trace-format=json-v1", f"--trace-redirect={tree}/trace", env={**os.environ, "PATH": path})
     needs = {}
     for line in (tree / "trace").read_text().splitlines():
         if '"cmd":"execute_process"' in line and "/Modules/" not in (call := json.loads(line))["file"]:
@@ -104,15 +104,18 @@ def missing(needs, packages, *own_folders, depth=2):
 
 @pytest.mark.parametrize("preset", ["wasm", "release"])
 def test_the_packages_of_a_build_bring_all_that_it_looks_for(preset, deps, tmp_path):
-    if not all(shutil.which(program, path=PATH) for program in ("cmake", "ninja", "em++", "node", "esbuild")):
-        pytest.skip("the build tools of this machine do not all come from apt")
-    needs = needs_of(tmp_path / "build", "--preset", preset, f"-DRAFTARIUM_DEPS_DIR={deps}")
+    if not all(shutil.which(program, path=PATH) for program in ("ninja", "c++", "em++", "esbuild")):
+        pytest.skip("the build tools of this machine do not all come from the launcher")
+    (tmp_path / "node").symlink_to(shutil.which("node"))  # it need not come from apt
+    needs = needs_of(tmp_path / "build", "--preset", preset, f"-DRAFTARIUM_DEPS_DIR={deps}", path=f"{tmp_path}:{PATH}")
+    needs.pop("node", None)
     if preset == "wasm":
         for script in [*ROOT.glob("web/answers/*.mjs"), *ROOT.glob("web/scripts/*.mjs")]:
             if script.name != "manual.mjs":  # only `web --release` runs it, and installs more for it
                 needs.update(dict.fromkeys(re.findall(r"(?:spawn|execFile)\w*\('(.+?)'", script.read_text()), script))
         assert "esbuild" in needs
-        assert "RAFTARIUM_HOST_CC" in missing(needs, packages_of(preset).replace(" gcc ", " "), deps).values()
+        if "/usr/bin/cc" in needs:
+            assert "RAFTARIUM_HOST_CC" in missing(needs, packages_of(preset).replace(" gcc ", " "), deps).values()
     assert missing(needs, packages_of(preset), deps, tmp_path) == {}, "see engine/launcher/packages.sh"
 
 

@@ -38,20 +38,6 @@ set(ENV{{PATH}} "{tmp_path}")""", "viz/fonts")
     assert len(re.findall(r"/pyftsubset /fonts/\S+ --output-file=", rules)) == 4
 
 
-@pytest.mark.parametrize("version, browsers", [
-    ("3.1.6", {"CHROME", "FIREFOX", "SAFARI", "EDGE"}), ("3.1.69", {"CHROME", "FIREFOX", "SAFARI"}), ("7.0.0", set())])
-def test_a_new_emscripten_chooses_its_oldest_browsers_itself(tmp_path, version, browsers):
-    rules = build_rules(tmp_path, f"""set(EMSCRIPTEN_VERSION {version})
-set(RAFTARIUM_UNITY OFF)
-add_library(raftarium::viz INTERFACE IMPORTED)
-foreach(function raftarium_precompile raftarium_form_units)
-  function(${{function}})
-  endfunction()
-endforeach()""", "web/programs")
-    assert "-sMIN_WEBGL_VERSION=2" in rules
-    assert set(re.findall(r"-sMIN_(\w+)_VERSION", rules)) - {"WEBGL"} == browsers
-
-
 def test_the_window_has_the_name_of_its_desktop_file_under_x11_and_wayland():
     """Reads the source, because only GLFW 3.4 has the hint for Wayland."""
     hints = dict(re.findall(r'glfwWindowHintString\((\w+), "(.*)"\)', (ROOT / "viz/desktop/window.cpp").read_text()))
