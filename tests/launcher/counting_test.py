@@ -29,7 +29,7 @@ NODE = """import test from 'node:test';
 test('passes', () => {});
 test('fails', () => { throw new Error(); });
 test('skips', { skip: 'no data' }, () => {});
-test('hangs', () => new Promise(() => {}));
+test('hangs', { timeout: 100 }, () => new Promise(() => {}));
 """
 
 
