@@ -12,7 +12,6 @@ import pytest
 ROOT = Path(__file__).resolve().parent.parent
 # The environments of the fixture `conda`, with their pinned packages of conda-forge.
 CONDA_PINS = {
-    "emsdk": "emscripten=4.0.9 cmake=4.4.4 nodejs=26 ninja=1.13.2",
     "go": "go-nocgo=1.26.3",
     "zig": "zig=0.15.2 cli11=2.7.2 nlohmann_json=3.12.0",
 }

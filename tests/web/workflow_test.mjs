@@ -54,11 +54,11 @@ test('calls only commands that the launcher has', async () => {
   assert.ok(tests.includes('run: ./raftarium test ${{ inputs.arguments }}\n'));
   const inlined = (slow + workflow)
     .replace(/uses: \S+\/test\.yml(?:\s+with: { arguments:(.*) })?/g, 'run: ./raftarium test$1');
-  const commands = commandsIn(inlined, /\brun: (?!\.ci\/tools$)([^|].*)/gm);
+  const commands = commandsIn(inlined, /\brun: ([^|].*)/gm);
   assert.deepEqual(commands.map((line) => line.replace('./raftarium ', '')), ['test --full unit', 'test asan fuzz',
     'test', 'package', 'package --windows', 'package --npm', 'web --single build/packages/raftarium.html',
     'web --release site --previous "$PAGE_URL"']);
-  const ofGitlab = commandsIn(gitlab, /^ {4}- (?!if:|\.ci\/tools$)(.*)/gm);
+  const ofGitlab = commandsIn(gitlab, /^ {4}- (?!if:)(.*)/gm);
   assert.deepEqual(ofGitlab, ['./raftarium web --release public --previous "$CI_PAGES_URL"']);
   for (const line of [...commands, ...ofGitlab]) {
     const [program, command, ...words] = line.split(' ');
@@ -70,11 +70,11 @@ test('calls only commands that the launcher has', async () => {
   }
 });
 
-test('installs the compiler, CMake and Node.js before each build', async () => {
+test('has micromamba before each build, for the tools that the launcher installs', async () => {
   const jobs = [workflow, tests, readme, gitlab].flatMap((text) => text.split(/^ {2}[\w-]+:\n(?= {4}\w)/m));
   const building = jobs.filter((job) => job.replace(/#.*/g, '').includes('./raftarium '));
   assert.equal(building.length, 5);
-  for (const job of building) assert.match(job, /\.ci\/tools[^]*\.\/raftarium /);
+  for (const job of building) assert.match(job, /micromamba[^]*\.\/raftarium /);
 });
 
 test('a tag attaches every package to its release, whether or not that exists', async () => {
