@@ -33,7 +33,7 @@ class SessionStore {
     std::uint64_t first = 0;  // the session's first stamp, which identifies it
   };
   struct Entry {
-    Place place;
+    Place place{};
     std::string title;
     std::string line;  // how far the user got; empty: it is finished, and the gallery does not offer it
     std::string student{};  // whose task it is; empty: anyone may open it
