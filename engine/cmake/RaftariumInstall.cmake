@@ -126,7 +126,9 @@ function(raftarium_packages)
   set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_NAME libraftarium-dev)
   set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_SECTION libdevel)
   set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS libpcg-cpp-dev)
+  set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_RECOMMENDS g++-16)  # no dependency, because it may come from elsewhere
   set(CPACK_COMPONENT_DEVELOPMENT_DESCRIPTION "A Raft engine as a library for C++23\n\
- The consensus core, a write-ahead log with snapshots, and a member that ties them together.")
+ The consensus core, a write-ahead log with snapshots, and a member that ties them together.\n\
+ Programs that use it need GCC 16 or newer.")
   include(CPack)
 endfunction()

@@ -1,6 +1,20 @@
 # Compiler options of all our targets. The functions of RaftariumModule.cmake apply them, so that the CMakeLists.txt
 # of a module never mentions flags.
 
+# The launcher installs newer tools. This is for builds without it, which would otherwise fail in the middle.
+function(_raftarium_require tool version minimum)
+  if(version VERSION_LESS minimum)
+    message(FATAL_ERROR "Raftarium needs ${tool} ${minimum} or newer, got ${version}. See assets/docs/systems.md.")
+  endif()
+endfunction()
+if(EMSCRIPTEN)
+  _raftarium_require(Emscripten ${EMSCRIPTEN_VERSION} 4)
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND MINGW)
+  _raftarium_require(MinGW-w64 ${CMAKE_CXX_COMPILER_VERSION} 15)
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  _raftarium_require(GCC ${CMAKE_CXX_COMPILER_VERSION} 16)
+endif()
+
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)

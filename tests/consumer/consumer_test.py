@@ -141,6 +141,15 @@ def test_only_public_headers_are_installed(headers):
     assert "raft/raft.h" in headers and not {"base/check.h", "member/machine.h"} & set(headers)
 
 
+@pytest.mark.parametrize("use", ["find_package(raftarium REQUIRED)", f'add_subdirectory("{ROOT}" raftarium)'])
+def test_an_old_compiler_is_refused_before_the_build(prefix, tmp_path, use):
+    (tmp_path / "CMakeLists.txt").write_text("cmake_minimum_required(VERSION 4.4)\nproject(Old CXX)\n"
+                                             f"set(CMAKE_CXX_COMPILER_VERSION 14.2.0)\n{use}\n")
+    done = subprocess.run(["cmake", "-S", tmp_path, "-B", tmp_path / "build", f"-DCMAKE_PREFIX_PATH={prefix}"],
+                          capture_output=True, text=True)
+    assert done.returncode == 1 and re.search(r"GCC 16 or newer.* got 14\.2\.0", " ".join(done.stderr.split()))
+
+
 def test_a_project_uses_find_package(prefix, headers, tmp_path):
     build_project(HERE, tmp_path, f"-DCMAKE_PREFIX_PATH={prefix}", "-DHEADERS=" + ";".join(headers))
     assert call(tmp_path / "consumer", tmp_path / "data") == "hello\n"
