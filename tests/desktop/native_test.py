@@ -133,16 +133,17 @@ def keys_do_nothing_while_a_dialog_is_open(desktop, portal, course):
 
 def a_file_is_saved_under_the_chosen_name(desktop, portal, course):
     export(desktop, "session")
-    asked(portal, method="SaveFile", current_name="leader_crash.json", current_folder=course)
+    asked(portal, method="SaveFile", current_name="leader_crash.json",
+          current_file=str(course / "leader_crash.json"))
     answer(portal, course / "größer.json")
     tells(desktop, f"Saved {course}/größer.json")
     assert recent(desktop) == ["größer.json", "leader_crash.json", "split_brain.json"]
 
 
-def cancelling_saves_nothing(desktop, portal):
+def cancelling_saves_nothing(desktop, portal, course):
     before = sorted(desktop.folder.rglob("*.svg"))
     export(desktop, "svg")
-    asked(portal, method="SaveFile", current_name="leader_crash.svg")
+    asked(portal, method="SaveFile", current_name="leader_crash.svg", current_folder=course)
     answer(portal)
     tells(desktop, "Cancelled")
     assert sorted(desktop.folder.rglob("*.svg")) == before
@@ -212,7 +213,7 @@ def test_the_dialogs_of_the_portal_and_recent_files(open_window, portal, course)
     a_file_is_chosen(desktop, portal, course)
     keys_do_nothing_while_a_dialog_is_open(desktop, portal, course)
     a_file_is_saved_under_the_chosen_name(desktop, portal, course)
-    cancelling_saves_nothing(desktop, portal)
+    cancelling_saves_nothing(desktop, portal, course)
     a_completed_name_replaces_no_file(desktop, portal, course)
     an_image_is_saved_under_the_chosen_name(desktop, portal, course)
     the_window_closes_although_a_dialog_is_open(desktop, portal)

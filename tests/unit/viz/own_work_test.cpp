@@ -275,21 +275,29 @@ TEST_SUITE("own work") {
   }
 
   TEST_CASE("the next student neither resumes nor changes the last one's run") {
-    User user(kPausedRun);
-    user.steer(cmd::SetStudent{"ada"});
-    user.crash(4);
-    user.steer(cmd::SetStudent{"ben"});
-    EXPECT(user.sessions() == 1);
-    user.replace_tab();
-    user.draw(3);
-    EXPECT((user.is_home() || !user.is_down(4)));
-    user.steer(cmd::OpenSession{1});
-    REQUIRE(user.is_down(4));
-    user.crash(5);
-    user.steer(cmd::SetStudent{"ada"});
-    user.replace_tab();
-    user.draw(3);
-    EXPECT((user.is_down(4) && !user.is_down(5)));
+    for (const bool has_met : {false, true}) {
+      CAPTURE(has_met);
+      User user(kPausedRun);
+      // A returning visitor's bare address resumes at once. Others get the first screen.
+      const auto come_back = [&] {
+        if (has_met) user.storage()["met"] = "yes";
+        user.replace_tab();
+        user.draw(3);
+        if (user.is_home()) user.press("card.next");
+      };
+      user.steer(cmd::SetStudent{"ada"});
+      user.crash(4);
+      user.steer(cmd::SetStudent{"ben"});
+      EXPECT(user.sessions() == 1);
+      come_back();
+      EXPECT((user.app().frame().members.size() < 4 || !user.is_down(4)));
+      user.steer(cmd::OpenSession{1});
+      REQUIRE(user.is_down(4));
+      user.crash(5);
+      user.steer(cmd::SetStudent{"ada"});
+      come_back();
+      EXPECT((user.is_down(4) && !user.is_down(5)));
+    }
   }
 
   TEST_CASE("Continue returns to the moves on the board or in a round, also in a new tab") {

@@ -79,6 +79,8 @@ class SessionManager {
   bool is_stored() const { return place_.number != 0 && outcome_ == SessionStore::Outcome::Stored; }
   std::optional<Bookmark> bookmark_of_open() const;
   void bookmark_work();
+  // Whether the open session is the free play of another student.
+  bool is_by_another() const;
   std::string continue_key() const;
   std::optional<Bookmark> load_bookmark(const std::string& key) const;
   void store_bookmark(const std::string& key, const std::optional<Bookmark>& bookmark) const;

@@ -59,7 +59,7 @@ constexpr std::size_t kMaxWaitingRequests = 2;
 // A new leader's no-op and a membership change have other captions.
 Topic topic_of_commit(const lab::StoryLine& line, const sim::World& world) {
   const auto entry = entry_in(world, line.node, line.index);
-  if (entry && (entry->type != raft::EntryType::Normal || entry->data.size() == 0)) return Topic::Detail;
+  if (entry && (entry->type != raft::EntryType::Normal || entry->data.empty())) return Topic::Detail;
   // With many requests, the tally is at the next entry already.
   return world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests ? Topic::Load : Topic::Commit;
 }
