@@ -107,8 +107,11 @@ def test_the_packages_of_a_build_bring_all_that_it_looks_for(preset, deps, tmp_p
     if not all(shutil.which(program, path=PATH) for program in ("ninja", "c++", "em++", "esbuild")):
         pytest.skip("the build tools of this machine do not all come from the launcher")
     (tmp_path / "node").symlink_to(shutil.which("node"))  # it need not come from apt
-    needs = needs_of(tmp_path / "build", "--preset", preset, f"-DRAFTARIUM_DEPS_DIR={deps}", path=f"{tmp_path}:{PATH}")
+    compiler = shutil.which("c++")  # nor need GCC 16
+    needs = needs_of(tmp_path / "build", "--preset", preset, f"-DRAFTARIUM_DEPS_DIR={deps}",
+                     *[f"-DCMAKE_CXX_COMPILER={compiler}"] * (preset == "release"), path=f"{tmp_path}:{PATH}")
     needs.pop("node", None)
+    needs.pop(compiler, None)
     if preset == "wasm":
         for script in [*ROOT.glob("web/answers/*.mjs"), *ROOT.glob("web/scripts/*.mjs")]:
             if script.name != "manual.mjs":  # only `web --release` runs it, and installs more for it

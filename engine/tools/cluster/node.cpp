@@ -306,9 +306,10 @@ std::string Node::problem() const {
   if (member_->no_room())
     return "waits for disk space, and writes nothing until then: " + member_->no_room()->message;
   if (std::string why = admission_->problem(); !why.empty()) return why;
-  if (member_->node().role() == raft::Role::Leader) return member_->problem();
-  if (!is_long_without_leader()) return {};
-  std::string why = "there is no leader";
+  const bool leads = member_->node().role() == raft::Role::Leader;
+  if (!leads && !is_long_without_leader()) return {};
+  std::string why = leads ? member_->problem() : "there is no leader";
+  if (why.empty()) return why;
   for (const auto& [peer, error] : unreached_) {
     const auto known = std::ranges::find_if(
         addresses_, [id = peer](const raft::Address& address) { return address.node == id; });
