@@ -48,7 +48,7 @@ constexpr std::array<FontFamily, 13> kFontFamilies{{
 }};
 
 // The file's bytes, read once. Empty if there is no such file.
-const std::vector<unsigned char>& font_bytes(const std::string& name) {
+const std::vector<unsigned char>& font_bytes(const char* name) {
   static std::map<std::string, std::vector<unsigned char>> files;
   const auto [found, is_new] = files.try_emplace(name);
   std::vector<unsigned char>& bytes = found->second;
