@@ -283,7 +283,7 @@ TEST_SUITE("own work") {
         if (has_met) user.storage()["met"] = "yes";
         user.replace_tab();
         user.draw(3);
-        if (user.is_home()) user.press("card.next");
+        if (user.screen().has("card.next")) user.press("card.next");
       };
       user.steer(cmd::SetStudent{"ada"});
       user.crash(4);
