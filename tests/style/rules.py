@@ -435,6 +435,16 @@ def one_writer(tree):
     return found
 
 
+@rule("no insert_range() at a position, which in GCC 15.2 empties the later elements if the range is empty")
+def no_insert_range(tree):
+    found = []
+    for path in tree.paths("engine", "viz", "web", endings=CPP):
+        text = without_comments_and_texts(tree[path])
+        found += [Finding(path, line_at(text, match.start()), "use insert() or append_range() (GCC bug 121313)")
+                  for match in re.finditer(r"\binsert_range\((?:[^(),]|\([^()]*\))+,", text)]
+    return found
+
+
 _HANDLERS = ("rules.h", "core.cpp", "election.cpp", "timers.cpp", "proposals.cpp", "replication.cpp", "heartbeats.cpp",
              "commit.cpp", "snapshots.cpp", "reads.cpp", "leadership.cpp", "membership.cpp")
 _LABORATORY = re.compile(r"\b(Bug|bugs|hook|altered_rules_|Condition|Rule|Decision|Event|TracePoint|observer_?)\b")

@@ -66,6 +66,13 @@ def test_file_written_outside_the_module_output():
         expect(rule, {"viz/desktop/a.cpp": reads + line}, "a.cpp:4: ")
 
 
+def test_range_inserted_at_a_position():
+    rule = rules.no_insert_range
+    expect(rule, {"viz/a.cpp": "ids.insert_range(voters_of(a, b));\nall.append_range(more);\n"})
+    for line in ("all.insert_range(all.begin(), more);", "rows.insert_range(at,\n more);"):
+        expect(rule, {"viz/a.cpp": line}, "a.cpp:1: use insert()")
+
+
 def test_include_from_a_later_wing():
     rule = rules.arrows_of_wings
     expect(rule, {"engine/tools/logs/why/a.cpp": '#include "logs/lines/b.h"\n#include "logs/why/c.h"\n'})

@@ -127,7 +127,12 @@ def test_a_path_may_begin_with_a_slash(both):
     assert both.run("windows", line) == both.run("linux", line)
 
 
-def test_wildcards_are_expanded(both):
+def test_wildcards_are_expanded(both, installation, tmp_path):
+    probe = tmp_path / "probe.exe"
+    subprocess.run(["x86_64-w64-mingw32-gcc", "-xc", "-", "-o", probe], check=True,
+                   input=b"int _dowildcard = -1; int main(int n, char** words) { return *words[1] == '*'; }")
+    if subprocess.call(["wine", probe, "*.exe"], cwd=tmp_path, env=installation.environment) == 1:
+        pytest.skip("this Wine's Universal C Runtime expands no wildcards for any program")
     assert both.run("windows", "run -q 'Wahl*.json'") == both.run("linux", f"run -q '{SCENARIO}'")
 
 

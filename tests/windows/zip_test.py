@@ -4,8 +4,8 @@ import subprocess
 
 import wine
 
-# Every Windows 10 has these.
-SYSTEM_LIBRARIES = {"advapi32.dll", "gdi32.dll", "imm32.dll", "kernel32.dll", "msvcrt.dll", "ole32.dll", "opengl32.dll",
+# Every Windows 10 has these, and the Universal C Runtime.
+SYSTEM_LIBRARIES = {"advapi32.dll", "gdi32.dll", "imm32.dll", "kernel32.dll", "ole32.dll", "opengl32.dll",
                     "setupapi.dll", "shell32.dll", "user32.dll", "version.dll", "winmm.dll"}
 # A part of the programs, and words that only its licence has.
 LICENCES = {"Dear ImGui": "Omar Cornut", "cgif": "Daniel Löbl", "MD4C": "Martin Mitáš", "zlib": "Mark Adler",
@@ -27,7 +27,8 @@ def test_it_has_two_programs_and_no_libraries(unpacked):
 
 def test_the_programs_import_only_libraries_of_windows(unpacked):
     for program in (unpacked.cli, unpacked.window):
-        imported = {name.lower() for name in re.findall(r"DLL Name: (\S+)", headers(program))}
+        imported = {name.lower() for name in re.findall(r"DLL Name: (\S+)", headers(program))
+                    if not name.startswith("api-ms-win-crt-")}
         assert "kernel32.dll" in imported and imported <= SYSTEM_LIBRARIES, (program, imported - SYSTEM_LIBRARIES)
 
 

@@ -93,7 +93,7 @@ class LiveProgram : public RunSource {
   base::Result<std::unique_ptr<check::Run>> replay(const std::vector<lab::Action>& acts,
                                                    std::int64_t time_us) const {
     lab::Scenario scenario = scenario_;
-    scenario.actions.insert_range(scenario.actions.begin(), acts);
+    scenario.actions.insert(scenario.actions.begin(), acts.begin(), acts.end());
     auto run = std::make_unique<check::Run>(setup_, scenario);
     run->run_before(time_us);
     if (!run->error().empty()) return base::Error{run->error()};

@@ -485,7 +485,7 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   const bool has_marks = marks || !takes_results || maximum > 0 || !marking.title.empty();
   if (!has_marks) keep_saved_results(book, given, marking, tables);
   const std::vector<std::string> notes = notes_on_saved_table(*roster, has_marks ? whole : table);
-  tables.notes.insert_range(tables.notes.begin(), notes);
+  tables.notes.insert(tables.notes.begin(), notes.begin(), notes.end());
   if (!has_marks) return tables;
   if (!marks) {
     // The last column of Brightspace has to stay the last.

@@ -38,8 +38,8 @@ std::size_t whole_characters(std::string_view text) {
 
 }  // namespace raftarium::platform
 
-// libstdc++ encodes a path as UTF-8 in string(), but decodes a narrow string with mbrtowc(). msvcrt.dll has no UTF-8
-// locale, so path("ü") would name the file "Ã¼". Conversions to path are implicit and easily missed, so the linker
+// libstdc++ encodes a path as UTF-8 in string(), but decodes a narrow string with mbrtowc(). The "C" locale is not
+// UTF-8, so path("ü") would name the file "Ã¼". Conversions to path are implicit and easily missed, so the linker
 // sends all calls of mbrtowc() here instead (--wrap).
 //
 // A call yields one wchar_t. For a surrogate pair, the first call takes three bytes and the second call the fourth.

@@ -37,7 +37,7 @@ void Catalog::refresh() {
     own.group = text::kYours;
     mine.push_back(std::move(own));
   }
-  all.insert_range(all.begin(), mine);
+  all.insert(all.begin(), mine.begin(), mine.end());
 }
 
 void Catalog::add_readings() {

@@ -21,7 +21,7 @@ void replace_rows(Sheet& sheet, std::size_t first, std::size_t end, std::vector<
   }
   const auto at = sheet.rows.erase(sheet.rows.begin() + static_cast<std::ptrdiff_t>(first),
                                    sheet.rows.begin() + static_cast<std::ptrdiff_t>(end));
-  sheet.rows.insert_range(at, rows);
+  sheet.rows.insert(at, rows.begin(), rows.end());
 }
 
 // Removes an indentation of empty cells, and a column of row numbers before the names.
