@@ -440,7 +440,7 @@ def no_insert_range(tree):
     found = []
     for path in tree.paths("engine", "viz", "web", endings=CPP):
         text = without_comments_and_texts(tree[path])
-        found += [Finding(path, line_at(text, match.start()), "use insert() or append_range() (GCC bug 121313)")
+        found += [Finding(path, line_at(text, match.start()), "use insert() or append_range()")
                   for match in re.finditer(r"\binsert_range\((?:[^(),]|\([^()]*\))+,", text)]
     return found
 
