@@ -61,7 +61,8 @@ class Screen(driver.Desktop):
     def answer_dialog(self, title, name):
         """Types a file name into a dialog of Windows."""
         self.until(f"the dialog {title}", lambda _: self.windows(title))
-        self.xdotool("windowfocus", "--sync", self.windows(title)[0], "sleep", 1, "type", "--delay", 50, name)
+        self.xdotool("windowfocus", "--sync", self.windows(title)[0], "sleep", 1, "key", "Home", "shift+End")
+        self.xdotool("type", "--delay", 50, name)
         self.picture(f"dialog_{title.strip('^$').split()[0].lower()}")
         self.xdotool("key", "Return")
         self.until("the dialog is gone", lambda _: not self.windows(title))
@@ -100,7 +101,7 @@ def test_a_new_user_takes_the_first_lesson(open_window, installation):
     screen = open_window("--still", is_new_user=True)
     screen.until("the welcome screen", lambda s: "welcome.purpose" in s["regions"])
     screen.look("welcome")
-    screen.palette("first steps", "lesson.first_steps")
+    screen.palette("first steps", "open.first_steps")
     screen.until("the lesson", lambda s: s["view"]["scenario"] == "first_steps")
     titles = []
     while "That is the core of Raft" not in titles:

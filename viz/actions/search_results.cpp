@@ -1,6 +1,7 @@
 #include "viz/actions/search_results.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/sort.h"
@@ -114,6 +115,11 @@ SearchResults search_results(const std::vector<PaletteLine>& commands, const std
   if (results.all.empty()) {
     results.notice = classroom::has_chapters() ? search::kNothingClose : classroom::kChaptersMissing;
     return results;
+  }
+  // A scenario may have the name of a lesson or an exercise, but two rows with one name would share their clicks.
+  std::set<std::string> names;
+  for (SearchResult& result : results.all) {
+    while (!names.insert(result.line.name).second) result.line.name += ".other";
   }
   SearchResult& first = results.all.front();
   first.heading = search::closest_heading(first.line.name.starts_with("answer."));

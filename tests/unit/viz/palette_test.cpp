@@ -108,6 +108,11 @@ TEST_SUITE("palette") {
     EXPECT(found("isolate s3").at(0).line.name == "isolate.3");
     EXPECT(found("open snapshot_catch_up").at(0).line.name == "open.snapshot_catch_up");
     EXPECT(found("open split brain").at(0).line.name == "open.split_brain");
+    for (const char* title : {"first steps", "split brain", "figure 7", "split vote", "stale read"}) {
+      std::set<std::string> names;  // a scenario has the name of a lesson or an exercise
+      for (const auto& result : found(title))
+        EXPECT_MESSAGE(names.insert(result.line.name).second, result.line.name);
+    }
   }
 
   TEST_CASE("choosing a line carries it out") {
