@@ -8,5 +8,8 @@ raftarium_precompile(raftarium_test_support HEADERS <filesystem> <fstream> <iost
 if(EMSCRIPTEN)
   target_compile_options(raftarium_test_support PRIVATE -fexceptions)  # REQUIRE ends a test case by throwing
 endif()
-# Under clang, Debian's doctest includes <ciso646>, which libstdc++ answers with a #warning.
-target_compile_options(raftarium_test_support PUBLIC $<$<CXX_COMPILER_ID:Clang>:-Wno-cpp>)
+# Debian's doctest uses __COUNTER__, and under clang it includes <ciso646>, which libstdc++ answers with a #warning.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  target_compile_options(raftarium_test_support PUBLIC -Wno-c2y-extensions -Wno-cpp)
+  set_source_files_properties(main.cpp PROPERTIES COMPILE_OPTIONS -Wno-c2y-extensions)  # after its own -Wpedantic
+endif()
