@@ -605,8 +605,8 @@ void BasicMember<M>::pump(Output& output) noexcept {
   const std::size_t earlier_messages = output.messages.size();
   if (owes_snapshot() && !failure_) make_snapshot(output);
   while (!failure_) {
-    if (guards_.changes.holds_change()) [[unlikely]]
-      guards_.changes.advance(*node_, guards_.contacts, recorder_.events);
+    if (is_guarded() && guards_.changes.has_work(*node_)) [[unlikely]]
+      guards_.changes.advance(*node_, storage_, guards_.contacts, recorder_.events);
     if (requests_.has_unasked() && may_ask()) {
       if (config_.fixes.has("reads_carry_epoch")) requests_.use_epoch(node_->epoch());
       requests_.ask_reads([this](ReadMode mode, std::uint64_t context) { return ask(mode, context); });

@@ -164,8 +164,8 @@ raft::Refusal BasicMember<M>::propose_conf_change(const raft::ConfChange& change
   if (raft::encode(change).size() > storage::kMaxEntryBytes) return raft::Refusal::Malformed;
   if (!guards_changes()) return node_->propose_conf_change(change);
   if (failure_) return raft::Refusal::Stopped;
-  const raft::Refusal refusal = guards_.changes.propose(change, *node_, guards_.contacts);
-  guards_.changes.advance(*node_, guards_.contacts, recorder_.events);
+  const raft::Refusal refusal = guards_.changes.propose(change, *node_, storage_, guards_.contacts);
+  guards_.changes.advance(*node_, storage_, guards_.contacts, recorder_.events);
   return refusal;
 }
 

@@ -9,6 +9,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "base/check.h"
 #include "raft/types.h"
@@ -141,7 +142,7 @@ std::string read_v1(std::string_view in, ConfChange& change) {
     const bool context = field->number == 4;
     if (field->is_bytes != context || field->number < 1 || field->number > 4) return unexpected(*field);
     if (context) {
-      change.context = base::Bytes(field->content);
+      change.prepares = std::exchange(change.context, base::Bytes(field->content));
     } else if (field->number == 3) {
       single.node = NodeId(field->value);
       names_a_node = true;
@@ -165,13 +166,18 @@ std::string read_v2(std::string_view in, ConfChange& change) {
       }
       change.transition = static_cast<ConfChangeTransition>(field->value);
     } else if (field->number == 3) {
-      change.context = base::Bytes(field->content);
+      change.prepares = std::exchange(change.context, base::Bytes(field->content));
     } else if (auto problem = read_single(field->content, change.changes.emplace_back());
                !problem.empty()) {
       return problem;
     }
   }
   return reader.problem();
+}
+
+void write_context(unsigned field, const ConfChange& change, Writer& out) {
+  if (!change.prepares.empty()) out.bytes(field, change.prepares.view());
+  if (!change.prepares.empty() || !change.context.empty()) out.bytes(field, change.context.view());
 }
 
 // No protocol buffer and no text starts like this.
@@ -216,7 +222,7 @@ base::Bytes encode(const ConfChange& change) {
     out.number(1, 0);
     out.number(2, static_cast<std::uint64_t>(change.changes[0].type));
     out.number(3, change.changes[0].node.value());
-    if (!change.context.empty()) out.bytes(4, change.context.view());
+    write_context(4, change, out);
     return base::Bytes(out.str());
   }
   out.number(1, static_cast<std::uint64_t>(change.transition));
@@ -226,7 +232,7 @@ base::Bytes encode(const ConfChange& change) {
     inner.number(2, single.node.value());
     out.bytes(2, inner.str());
   }
-  if (!change.context.empty()) out.bytes(3, change.context.view());
+  write_context(3, change, out);
   return base::Bytes(out.str());
 }
 

@@ -309,6 +309,9 @@ struct ConfChange {
   base::Bytes context{};
   // Encode as EntryType::ConfChange (etcd's "v1"), which allows exactly one change and the default transition.
   bool v1 = false;
+  // The encoded change for which this one adds a learner (member/membership_guard.h). It is stored as a first context,
+  // which other readers skip, because the last of a repeated field counts.
+  base::Bytes prepares{};
 
   // Whether the change needs a joint configuration, and whether the leader leaves that one automatically.
   struct Joint {

@@ -92,6 +92,74 @@ TEST_CASE("a new voter that does not run stays a learner, and blocks no other ch
   }
 }
 
+TEST_CASE("the next leader finishes a change whose learner is committed") {
+  Programs cluster(5);
+  raft::ConfChange change = change_of(ChangeType::AddNode, {6});
+  Ids expected{1, 2, 3, 4, 5, 6};
+  int writes = 0;
+  SUBCASE("in etcd's first encoding") { change.v1 = true; }
+  SUBCASE("with an address") { change.context = raft::address_context({{raft::NodeId(6), "six:1"}}); }
+  SUBCASE("that also removes a voter") {
+    change.changes.push_back({ChangeType::RemoveNode, raft::NodeId(1)});
+    expected.erase(expected.begin());
+  }
+  SUBCASE("after every log has been compacted") { writes = 2500; }
+  REQUIRE(cluster[1].propose_conf_change(change) == Refusal::None);
+  cluster.tick(30);
+  for (int i = 0; i < writes; ++i) REQUIRE(cluster.put(1, "x", "1"));
+  cluster.options.snapshot = {.entries = 100, .keep_entries = 1200, .in_proportion = false};
+  for (Programs::Id id = 1; id <= 5; ++id) cluster.stop(id);
+  for (Programs::Id id = 2; id <= 5; ++id) cluster.start(id);
+  if (writes > 0) {
+    cluster.tick(80);
+    for (Programs::Id id = 2; id <= 5; ++id) {
+      REQUIRE(cluster[id].storage().first_index() > raft::Index(1000));
+      cluster.stop(id);
+      cluster.start(id);
+    }
+  }
+  cluster.tick(80);
+  EXPECT(cluster[cluster.leader()].problem().starts_with("a change of the voters waits for member 6"));
+  cluster.start_new(6);
+  cluster.tick(30);
+  EXPECT(voters_of(cluster[6]) == expected);
+  EXPECT(cluster[6].addresses() == raft::addresses_in(change.context));
+}
+
+TEST_CASE("the next leader does not revive a change that a later one has replaced") {
+  Programs cluster(3);
+  cluster.add(4);
+  cluster.tick(30);
+  SUBCASE("the server is to stay a learner") {}
+  SUBCASE("the server was removed first") { cluster.remove(4); }
+  REQUIRE(cluster.change(1, ChangeType::AddLearnerNode, 4) == Refusal::None);
+  cluster.stop(1);
+  cluster.start_new(4);
+  cluster.tick(120);
+  EXPECT(voters_of(cluster[4]) == Ids{1, 2, 3});
+  EXPECT(cluster[cluster.leader()].problem() == "");
+}
+
+TEST_CASE("a change that has added its learner waits for the voters that it needs") {
+  Programs cluster(3);
+  raft::ConfChange change = change_of(ChangeType::AddNode, {4});
+  change.changes.push_back({ChangeType::AddLearnerNode, raft::NodeId(2)});
+  change.changes.push_back({ChangeType::AddNode, raft::NodeId(5)});
+  cluster.start_new(4);
+  REQUIRE(cluster[1].propose_conf_change(change) == Refusal::None);
+  cluster.tick(30);
+  cluster.stop(3);
+  cluster.stop(4);
+  cluster.start_new(5);
+  cluster.tick(60);
+  EXPECT(voters_of(cluster[1]) == Ids{1, 2, 3});
+  EXPECT(cluster[1].problem().starts_with("a change of the voters waits for member 4"));
+  EXPECT(cluster.put(1, "x", "1"));
+  cluster.start(4);
+  cluster.tick(30);
+  EXPECT(voters_of(cluster[1]) == Ids{1, 3, 4, 5});
+}
+
 TEST_CASE("a change that a later one replaces is reported") {
   Programs cluster(3);
   cluster.start_new(4);
