@@ -34,10 +34,12 @@ class OperatorRun {
     for (auto& [id, server] : servers_) keep_time(server);
     found();
     for (int round = 0; round < 12 && result_.failure.empty(); ++round) {
+      has_faults_ = true;
       for (std::uint32_t steps = dice_.below(12); steps > 0; --steps) {
         act();
         scheduler_.run_for(dice_.magnitude(20 * kTick));
       }
+      has_faults_ = false;
       cuts_.clear();
       if (check_progress() && dice_.coin()) check_changes();
     }
@@ -147,7 +149,9 @@ class OperatorRun {
     const auto deliver = [this, message = raft::decode_message(raft::encode(message)).value()] {
       Server& receiver = servers_.at(message.to);
       if (is_traced_ && receiver.member) trace(receiver, "gets " + describe(message));
+      const bool was_new = receiver.member && !receiver.member->is_admitted();
       call(receiver, [&](member::Member& member) { member.step(message); });
+      if (was_new && receiver.member->is_admitted() && has_faults_ && dice_.one_in(3)) stop_longest_log();
     };
     scheduler_.after(1 + dice_.magnitude(max_latency_), deliver);
     if (dice_.one_in(30)) scheduler_.after(dice_.magnitude(100 * kTick), deliver);
@@ -200,16 +204,13 @@ class OperatorRun {
 
   void act() {
     Server& server = any_server();
-    switch (dice_.below(12)) {
+    switch (dice_.below(13)) {
       case 0:
       case 1:
         return stop(leader() != nullptr && dice_.coin() ? *leader() : server);
       case 2:
       case 3:
-        for (auto& [id, other] : servers_) {
-          if (other.has_disk && dice_.coin()) start(other);
-        }
-        return;
+        return restart_some();
       case 4:
         return cut_off(server);
       case 5:
@@ -217,9 +218,34 @@ class OperatorRun {
       case 6:
       case 7:
         return static_cast<void>(write());
+      case 8:
+        return outage();
       default:
         return change_members();
     }
+  }
+
+  void restart_some() {
+    for (auto& [id, server] : servers_) {
+      if (server.has_disk && dice_.coin()) start(server);
+    }
+  }
+
+  // The leader is left alone with an entry that it cannot commit.
+  void outage() {
+    for (auto& [id, server] : servers_) {
+      if (&server != leader()) stop(server);
+    }
+    write();
+    scheduler_.run_for(30 * kTick);
+    restart_some();
+  }
+
+  void stop_longest_log() {
+    const auto length = [](const auto& entry) {
+      return entry.second.member ? entry.second.member->node().last_index() : raft::Index();
+    };
+    stop(std::ranges::max_element(servers_, {}, length)->second);
   }
 
   void cut_off(const Server& server) {
@@ -357,6 +383,7 @@ class OperatorRun {
   std::set<std::pair<raft::NodeId, raft::NodeId>> cuts_;
   member::Configured committed_;  // the newest that any member has applied
   std::uint64_t writes_ = 0;
+  bool has_faults_ = false;
   std::set<std::string> acknowledged_;
   std::optional<std::vector<kv::KeyValue>> read_;
   OperatorResult result_;
