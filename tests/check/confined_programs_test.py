@@ -50,6 +50,19 @@ def test_the_teachers_files_are_out_of_reach(space, teacher, script):
     assert (top / "class/ben/work.txt").exists() and not (top / "class/new").exists()
 
 
+@pytest.mark.parametrize("script", ["build.sh", "run.sh"])
+def test_a_program_cannot_fill_the_disk(teacher, script):
+    fill = "mkdir -p a/b; for i in $(seq 17); do fallocate -l 250M a/b/$$-$i; done; sleep 8"
+    assert "writes more than 4 GiB of files" in teacher({"run.sh": "", script: fill})
+
+
+@needs_system_python
+def test_the_memory_limit_is_for_all_processes_together(teacher):
+    hog = f"{PYTHON} -S -c 'import time; held = b\"x\" * (750 << 20); time.sleep(20)'"
+    told = teacher({"run.sh": f"{hog} & {hog} & {hog}"})
+    assert "it uses more than 2048 MiB of memory" in told, told
+
+
 def test_a_link_in_place_of_the_programs_folder_leads_nowhere(space, teacher):
     write(space.folder, {"run.sh": "cat grades.csv >&2"})
     told = teacher({"run.sh": "", "build.sh": f"cd ..; mv hand_in moved; ln -s {space.folder} hand_in"})

@@ -12,7 +12,7 @@ if(RAFTARIUM_HAS_PROCESSES)
     course/go_source.cpp course/go_toolchain.cpp course/lab_module.cpp course/lab_solution.cpp run/command.cpp
     run/fit.cpp run/process.cpp run/recording_file.cpp run/run.cpp run/run_acts.cpp run/run_clients.cpp
     run/run_ending.cpp run/run_servers.cpp run/run_traffic.cpp run/services.cpp
-    course/lab_persister.cpp run/confinement.cpp run/private_root.cpp run/time_limit.cpp
+    course/lab_persister.cpp run/confinement.cpp run/private_root.cpp run/time_limit.cpp run/usage.cpp
     search/search.cpp search/stages.cpp search/random_run.cpp)
   set(native_headers
     run/private_root.h run/time_limit.h

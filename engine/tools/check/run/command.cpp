@@ -11,6 +11,7 @@ namespace raftarium::check {
 base::Result<std::string> run_command(Program program, const std::string& command,
                                       const std::string& home) {
   constexpr std::int64_t kBuildSeconds = 300;
+  constexpr std::int64_t kCompilersAtOnce = 4;
   constexpr std::size_t kMaxShown = 2000;
   program.words = {"sh", "-c", "exec 2>&1; " + command};
   const auto started = Process::start(program, home);
@@ -20,7 +21,9 @@ base::Result<std::string> run_command(Program program, const std::string& comman
   std::string output;
   while (!build[0]->has_closed_output()) {
     if (limit.is_over()) return base::Error{base::text("the build takes more than ", kBuildSeconds, " s")};
-    Process::wait(build, 1'000'000);
+    Process::wait(build, 500'000);
+    if (const std::string excess = build[0]->excess(kCompilersAtOnce); !excess.empty())
+      return base::Error{"the build " + excess};
     while (const auto line = build[0]->next_line()) {
       if (output.size() < kMaxShown) output += base::text("\n", line->substr(0, kMaxShown));
     }

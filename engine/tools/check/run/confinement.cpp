@@ -74,6 +74,8 @@ Confinement::Confinement(const std::optional<FileAccess>& files, std::size_t job
 bool Confinement::enter() {
   constexpr int kSpaces = CLONE_NEWNET | CLONE_NEWPID | CLONE_NEWIPC | CLONE_NEWNS;
   const bool was_root = ::geteuid() == 0;
+  write_setting("/proc/self/oom_score_adj",
+                "1000");  // if memory runs out, the kernel ends this process first
   if (was_root) {
     is_isolated_ = ::unshare(kSpaces) == 0;
     if (is_isolated_ && root_ && !root_->enter()) return false;

@@ -23,6 +23,7 @@
 #include "base/escape.h"
 #include "base/text.h"
 #include "check/run/confinement.h"
+#include "check/run/usage.h"
 
 namespace raftarium::check {
 
@@ -93,10 +94,10 @@ std::vector<std::string> environment_of(const Program& program, const std::strin
   return all;
 }
 
-std::optional<FileAccess> files_of(const Program& program, const std::string& own_folder) {
-  std::optional<FileAccess> files = program.files;
+FileAccess files_of(const Program& program, const std::string& own_folder) {
+  FileAccess files = program.files.value_or(FileAccess{});
   const std::string scratch = std::filesystem::path(own_folder).parent_path().string();
-  if (files && !std::ranges::contains(files->writable, scratch)) files->writable.push_back(scratch);
+  if (!std::ranges::contains(files.writable, scratch)) files.writable.push_back(scratch);
   return files;
 }
 
@@ -186,7 +187,9 @@ base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
   const std::vector<char*> word_pointers = pointers_to(words);
   const std::vector<char*> environment_pointers = pointers_to(environment);
   std::optional<Confinement> confinement;
-  if (program.confined) confinement.emplace(files_of(program, own_folder), program.jobs);
+  const FileAccess files = files_of(program, own_folder);
+  if (program.confined)
+    confinement.emplace(program.files ? std::optional(files) : std::nullopt, program.jobs);
   Pipe input;
   Pipe printed;
   Pipe errors;
@@ -202,6 +205,10 @@ base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
       become(program, own_folder, word_pointers.data(), environment_pointers.data(), fds,
              confinement ? &*confinement : nullptr);
     process.reset(new Process(pid));
+  }
+  if (program.confined) {
+    process->watched_folders_ = files.writable;
+    process->memory_mb_ = program.memory_mb;
   }
   process->input_fd_ = input.keep(1);
   process->output_fd_ = printed.keep(0);
@@ -241,6 +248,17 @@ void Process::wait(std::span<Process* const> processes, std::int64_t most_us) {
     if (fds[3 * i + 1].revents != 0) processes[i]->read_errors();
     if (fds[3 * i + 2].revents != 0) processes[i]->write_input();
   }
+}
+
+std::string Process::excess(std::int64_t processes) {
+  constexpr std::uint64_t kMaxDiskGib = 4;
+  if (watched_folders_.empty() || real_now_us() - looked_us_ < 500'000) return {};
+  const bool fills_disk = disk_bytes_in(watched_folders_) > kMaxDiskGib << 30U;
+  looked_us_ = real_now_us();
+  if (fills_disk) return base::text("writes more than ", kMaxDiskGib, " GiB of files");
+  if (memory_mb_ > 0 && std::cmp_greater(memory_bytes_under(pid_) >> 20U, processes * memory_mb_))
+    return base::text("uses more than ", processes * memory_mb_, " MiB of memory in all its processes");
+  return {};
 }
 
 void Process::send(std::string_view lines) {

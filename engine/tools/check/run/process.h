@@ -26,7 +26,7 @@ struct Program {
   std::string folder{};              // its working folder; empty: ours
   std::int64_t answer_seconds = 10;  // real time for init_ok, and for each tick_ok
   std::int64_t run_seconds = 300;    // real time for one run in virtual time; 0: no limit
-  std::int64_t memory_mb = 2048;     // of each process; 0: no limit
+  std::int64_t memory_mb = 2048;     // of each process, and if confined, of all together; 0: no limit
   // For a stranger's program: no network, few processes, small files, a bare environment, not root.
   bool confined = false;
   // With `confined`: all files that it sees, besides the Scratch that has its own folder. nullopt: the whole system's.
@@ -87,6 +87,9 @@ class Process {
   // Waits up to a second for the end. Returns the exit status, minus the signal, or nullopt if it still runs.
   std::optional<int> end_status() const;
   void set_paused(bool paused) const;
+  // Says what a confined program takes too much of, as "writes more than 4 GiB of files". Otherwise empty. Looks at
+  // most twice a second. All its processes together may have the memory of `processes`.
+  std::string excess(std::int64_t processes = 1);
 
  private:
   explicit Process(int pid);
@@ -103,6 +106,9 @@ class Process {
   std::string output_;
   std::size_t taken_ = 0;  // of output_
   std::string errors_;
+  std::vector<std::string> watched_folders_;  // empty unless it is confined
+  std::int64_t memory_mb_ = 0;
+  std::int64_t looked_us_ = real_now_us();
 };
 
 // "ended with exit status 1", "was killed by signal 11 (Segmentation fault)"

@@ -163,7 +163,7 @@ std::optional<Run::Printed> Run::read_printed(Server& server, std::string_view l
 
 // Call this when no whole line is left to read.
 void Run::check_health(Server& server) {
-  const Process& process = *server.process;
+  Process& process = *server.process;
   if (process.has_closed_output()) {
     const std::string how = end_in_words(process.end_status());
     const std::string_view rest = process.unfinished_line();
@@ -178,6 +178,8 @@ void Run::check_health(Server& server) {
          {server.last_input});
   } else if (process.unread_bytes() > 2 * kMaxUnreadBytes) {
     fail(Rule::Silence, server.name + " does not read its standard input", {server.last_input});
+  } else if (const std::string excess = process.excess(); !excess.empty()) {
+    fail(Rule::Death, base::text(server.name, " is stopped, because it ", excess), {server.last_input});
   }
 }
 
