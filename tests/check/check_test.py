@@ -85,6 +85,12 @@ def test_bug_is_found_shrunk_and_replayed(space, engine, bug):
     space.call(f"check --seed {found.get('seed')}", program, 1, f"Broken: {found.get('rule')}.")
 
 
+def test_an_earlier_recording_is_kept(space):
+    (space.folder / "check_persistence_05_vote.ndjson").write_text("an earlier failure", encoding="utf-8")
+    space.call(f"check {KIT}/stages/persistence_05_vote.json", [*PAPER, "vote_not_saved"], 1, ".backup-1.ndjson")
+    assert space.text("check_persistence_05_vote.backup-1.ndjson") == "an earlier failure"
+
+
 def test_verdict_and_exports_of_its_recording(space):
     told = space.call(f"check {KIT}/stages/persistence_05_vote.json", [*PAPER, "vote_not_saved"], 1)
     wanted = ("n3 votes in term 1 for n1 and for n2", "n3 gets from n1: request_vote", "crash n3",

@@ -291,18 +291,24 @@ class Checking {
       replayed_file_ = request_.file;
     }
     output::Files files({.make_folders = true});
-    std::string note;
+    std::vector<std::string> notes;
     if (!scenario_file_.empty()) {
       replayed_file_ = scenario_file_;
       const std::string text = lab::to_json(check::scenario_of(played), true);
-      note = output::back_up(scenario_file_, text, files);
+      notes.push_back(output::back_up(scenario_file_, text, files));
       files.add(scenario_file_) << text;
     }
     recording_file_ = !request_.record.empty() ? request_.record : keeps ? stem + ".ndjson" : "";
     recording_file_ = name_for_finding(recording_file_);
-    if (!recording_file_.empty()) files.add(recording_file_) << to_ndjson(played.recording);
+    if (!recording_file_.empty()) {
+      const std::string text = to_ndjson(played.recording);
+      if (request_.record.empty()) notes.push_back(output::back_up(recording_file_, text, files));
+      files.add(recording_file_) << text;
+    }
     base::Status written = files.commit();
-    if (written && !note.empty()) err_ << base::printable(note) << '\n';
+    for (const std::string& note : notes) {
+      if (written && !note.empty()) err_ << base::printable(note) << '\n';
+    }
     return written;
   }
 
