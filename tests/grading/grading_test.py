@@ -194,14 +194,15 @@ def test_a_second_import_of_a_worksheet_needs_a_new_export(grade):
     assert imported_by_worksheet(rows_in(out), last_graded="Monday") == {"7": "2"} and "new export" not in err, err
 
 
-def test_a_replaced_remark_is_quoted(grade):
+def test_earlier_remarks_stay(grade):
     def graded(text):
         return grade("ada.json", "--roster", write("roster.csv", text), "--out", "csv")[1:]
 
     saved, _ = graded(f"Name,Email\nAda,{ADA}\nBen,ben@example.org\n")
-    assert "remark on" not in graded(saved)[1]
-    assert 'remark on Ben was replaced: "has an extension"' in \
-        graded(saved.replace("No submission", "has an extension"))[1]
+    assert graded(saved)[0] == saved
+    noted, _ = graded(saved.replace("No submission", "has an extension"))
+    assert noted == saved.replace("No submission", "No submission; earlier: has an extension")
+    assert graded(noted)[0] == noted
 
 
 @pytest.mark.parametrize("before, after", [("```csv\n", "```\n"), ("Our class:\n\n~~~\n", " ~~~"), ("", "```")])

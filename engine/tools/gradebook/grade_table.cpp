@@ -385,20 +385,17 @@ std::vector<bool> imported_columns(const Table& exported, const SchoolSystem& sy
   return is_imported;
 }
 
-// Warns of what is lost by grading with a saved table instead of a new export.
-std::vector<std::string> notes_on_saved_table(const Roster& roster, const Table& fresh) {
-  if (!roster.was_graded) return {};
-  std::vector<std::string> notes{
-      "The roster is a saved grade table. For an LMS, grade with a new export instead: an import of old rows can be "
-      "skipped, or overwrite newer grades."};
-  for (std::size_t row = 0; row < roster.students.size(); ++row) {
-    const Roster::Student& student = roster.students[row];
-    const std::string& saved = student.saved_sums.back();
-    if (student.is_person() && !saved.empty() && saved != kNoSubmission && saved != fresh.rows[row].back())
-      notes.push_back(
-          base::text("The earlier remark on ", student.called(), " was replaced: \"", saved, '"'));
+// The teacher may have written in the remarks of a saved table, so they stay behind the new ones.
+std::string with_earlier_remarks(const std::string& fresh, const Roster::Student& student) {
+  constexpr std::string_view kEarlier = "earlier: ";
+  if (student.saved_sums.empty()) return fresh;
+  std::string_view saved = student.saved_sums.back();
+  for (const std::string_view ours : {std::string_view(fresh), std::string_view(kNoSubmission)}) {
+    if (saved == ours) return fresh;
+    if (saved.starts_with(base::text(ours, "; ", kEarlier))) saved.remove_prefix(ours.size() + 2);
   }
-  return notes;
+  if (saved.starts_with(kEarlier)) saved.remove_prefix(kEarlier.size());
+  return saved.empty() ? fresh : base::text(fresh, fresh.empty() ? "" : "; ", kEarlier, saved);
 }
 
 // Removes the columns that an earlier run added for the same exercises. A column with other values is the teacher's.
@@ -443,7 +440,7 @@ Table to_table(const GradeBook& book, const Roster* roster) {
       const std::size_t first = roster->first_row(row);
       const Row results = result_cells(book, [&](const Grade& grade) { return grade.row == first; });
       cells.append_range(results);
-      cells.push_back(remarks_of(book, *roster, row));
+      cells.push_back(with_earlier_remarks(remarks_of(book, *roster, row), student));
     }
     cells.resize(table.header.size(), student.is_maximum ? kReadOnly : "");
     if (student.is_maximum) cells[cells.size() - kSums.size()] = std::to_string(book.exercises.size());
@@ -484,8 +481,11 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   table.quotes_all = system.spelling == Spelling::AllQuoted;
   const bool has_marks = marks || !takes_results || maximum > 0 || !marking.title.empty();
   if (!has_marks) keep_saved_results(book, given, marking, tables);
-  const std::vector<std::string> notes = notes_on_saved_table(*roster, has_marks ? whole : table);
-  tables.notes.insert(tables.notes.begin(), notes.begin(), notes.end());
+  if (roster->was_graded)
+    tables.notes.emplace(
+        tables.notes.begin(),
+        "The roster is a saved grade table. For an LMS, grade with a new export instead: an import of old rows can be "
+        "skipped, or overwrite newer grades.");
   if (!has_marks) return tables;
   if (!marks) {
     // The last column of Brightspace has to stay the last.
