@@ -109,7 +109,7 @@ void SessionManager::put(bool is_over, bool even_untouched) {
   // Another student's run stays as it is, and the change goes into a copy.
   const bool has_changed =
       bench_.is_edited() && std::exchange(stored_revision_, bench_.revision()) != bench_.revision();
-  if (has_changed && is_by_another()) place_ = {};
+  if (has_changed && is_by_another(stored)) place_ = {};
   const SessionStore::Entry about{.title = title,
                                   .line = is_over || is_untouched ? "" : how_far(now),
                                   .student = bench_.is_led() ? student : "",
@@ -172,8 +172,7 @@ void SessionManager::store_bookmark(const std::string& key, const std::optional<
   if (host_.keep && host_.kept && host_.kept(key) != text) host_.keep(key, text);
 }
 
-bool SessionManager::is_by_another() const {
-  const std::optional<SessionStore::Entry> stored = store_.find(place_);
+bool SessionManager::is_by_another(const std::optional<SessionStore::Entry>& stored) const {
   return stored && !bench_.is_led() && stored->is_by_another(bench_.chrome().student);
 }
 
@@ -182,7 +181,8 @@ void SessionManager::bookmark_work() {
   const AnswerCard* answer =
       bench_.selection().guide.is_answer() ? bench_.selection().answer.get() : nullptr;
   const bool is_task = bench_.is_led() && (answer == nullptr || !answer->demonstration);
-  if (!host_.keep || (is_task ? !has_work() : !bench_.is_edited() || !is_stored() || is_by_another()))
+  if (!host_.keep) return;
+  if (is_task ? !has_work() : !bench_.is_edited() || !is_stored() || is_by_another(store_.find(place_)))
     return;
   const bool is_done = answer != nullptr ? answer->is_solved : bench_.activity().is_over(false);
   const std::optional<Bookmark> here = is_done ? std::nullopt : bookmark_of_open();
@@ -200,7 +200,9 @@ void SessionManager::follow_answer() {
 
 void SessionManager::bookmark(bool unless_revisited) {
   keep();
-  if (!host_.keep || is_by_another() || (unless_revisited && is_revisited_ && !has_work())) return;
+  if (!host_.keep || is_by_another(store_.find(place_)) ||
+      (unless_revisited && is_revisited_ && !has_work()))
+    return;
   if (const std::optional<Bookmark> here = bookmark_of_open())
     store_bookmark(kTabPrefix + continue_key(), here);
 }

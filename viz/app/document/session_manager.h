@@ -80,7 +80,7 @@ class SessionManager {
   std::optional<Bookmark> bookmark_of_open() const;
   void bookmark_work();
   // Whether the open session is the free play of another student.
-  bool is_by_another() const;
+  bool is_by_another(const std::optional<SessionStore::Entry>& stored) const;
   std::string continue_key() const;
   std::optional<Bookmark> load_bookmark(const std::string& key) const;
   void store_bookmark(const std::string& key, const std::optional<Bookmark>& bookmark) const;
