@@ -77,6 +77,14 @@ def test_a_document_plays_the_run_that_was_saved(call):
     call.refused(["run", write("empty.json", {**document, "branches": []})], "expected a scenario and its branches")
 
 
+def test_a_link_that_its_receiver_would_refuse_is_not_made(call):
+    document = read_json(DOCUMENT)
+    busy = {"raftarium": 8, "title": "Busy", "duration": "600s", "cluster": {"members": 15, "tick": "1ms"}}
+    first = {**document["branches"][0], "acts": [], "end_us": 600_000_000}
+    call.refused(["share", write("busy.json", {**document, "scenario": busy, "branches": [first], "at": 0})],
+                 "at most 2,000,000 events in all; send the file instead")
+
+
 def test_an_unused_setting_does_not_play_a_document_further(call):
     saved, changed = (call.json(["run", "--json", DOCUMENT, *more]) for more in ([], ["--set=snapshot_part_bytes=999"]))
     assert (changed["ok"], changed["events"]) == (saved["ok"], saved["events"])

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "classroom/answers/played_answer.h"
 #include "classroom/catalog/content_runs.h"
+#include "classroom/catalog/event_budget.h"
 #include "classroom/catalog/former.h"
 #include "classroom/catalog/library.h"
 #include "classroom/catalog/own_tasks.h"
@@ -25,6 +26,7 @@
 #include "lab/timeline/document_link.h"
 #include "lab/timeline/replay_settings.h"
 #include "lab/timeline/run.h"
+#include "lab/timeline/timeline.h"
 #include "measure/plan.h"
 #include "search/gallery.h"
 #include "tables/table_link.h"
@@ -114,7 +116,13 @@ base::Result<std::string> link_as_it_is(const classroom::Content& content) {
   }
   if (content.kind == ContentKind::Document) {
     const auto document = classroom::document_in(content);
-    return document ? lab::with_document("", *document) : document.error();
+    auto link = document ? lab::with_document("", *document) : document.error();
+    if (!link) return link;
+    lab::Timeline timeline(document->scenario);
+    if (std::int64_t left = classroom::EventBudget::kMaxEvents;
+        !timeline.restore(document->branches).advance(left))
+      return base::Error{"link: " + classroom::EventBudget().refusal() + "; send the file instead"};
+    return link;
   }
   if (content.kind == ContentKind::Submission) {
     const auto submission = classroom::read_submission(content.name, content.bytes);

@@ -577,6 +577,26 @@ TEST_SUITE("document") {
     EXPECT(user.screen.app().session().branches.all.front().acts.size() == 1);
   }
 
+  TEST_CASE("a document that its receiver would refuse is shared as its view") {
+    Laboratory user("?scenario=new_cluster&paused");
+    lab::Timeline& timeline = user.screen.app().workbench().timeline();
+    timeline.run_until(1'000'000);
+    user.screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(5)});
+    timeline.seek_time(900'000);
+    user.screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(4)});
+    user.screen.draw(2);
+    REQUIRE(lab::document_in_link(user.address) != "");
+    user.screen.app().act(
+        {.kind = sim::Command::Kind::Load, .key = "k", .load = {.count = 120, .value_bytes = 1U << 20U}});
+    timeline.run_until(20'000'000);
+    user.screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(3)});
+    user.screen.draw(2);
+    EXPECT(user.address != "");
+    EXPECT(lab::document_in_link(user.address) == "");
+    Laboratory receiver(user.address);
+    EXPECT(receiver.screen.app().notice() == "");
+  }
+
   TEST_CASE("a link that would simulate for too long is refused") {
     Laboratory user("?scenario=new_cluster&paused");
     lab::KeptSession session = user.screen.app().session();

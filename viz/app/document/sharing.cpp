@@ -6,6 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "classroom/catalog/event_budget.h"
 #include "classroom/catalog/library.h"
 #include "classroom/catalog/own_tasks.h"
 #include "lab/scenario/link.h"
@@ -169,7 +170,9 @@ base::Result<Sharing::ViewLink> Sharing::link_of_document(bool is_address) {
   if (!link) return link;
   lab::KeptSession session = sessions_.session();
   if (session.activity) link->is_whole = false;
-  if (link->is_whole) return link;
+  // The rest of the receiver's budget is for going to the position.
+  if (link->is_whole || bench_.timeline().events_to_restore() > classroom::EventBudget::kMaxEvents / 10 * 9)
+    return link;
   const auto whole = with_document(link->text, std::move(session));
   return whole ? ViewLink{*whole, true} : link;
 }

@@ -206,6 +206,8 @@ class Timeline {
   // digest() tells whether the result is the same.
   KeptBranches kept() const;
   Resumable<> restore(KeptBranches kept);
+  // About how many events restore() would count (event_counter.h).
+  std::uint64_t events_to_restore() const;
 
   // Names are for people and have no other effect. Unknown branches are ignored.
   void rename_branch(BranchId branch, const std::string& name);

@@ -27,6 +27,20 @@ KeptBranches Timeline::kept() const {
   return kept;
 }
 
+std::uint64_t Timeline::events_to_restore() const {
+  std::uint64_t events = 0;
+  for (const Branch& b : impl_->branches) {
+    if (b.deleted) continue;
+    const std::uint64_t own_from = b.view.revised ? 0 : b.fork.step;
+    const sim::World& first =
+        last_checkpoint(b, [&](const sim::World& w) { return w.steps() <= own_from; })->world();
+    const sim::World& stored = last_checkpoint(b, [](const sim::World&) { return true; })->world();
+    const sim::World& last = b.view.id == branch() && world().steps() > stored.steps() ? world() : stored;
+    events += EventCounter(first).count(last) + b.end_step - std::min(b.end_step, last.steps());
+  }
+  return events;
+}
+
 Resumable<> Timeline::restore(KeptBranches kept) {
   Impl& i = *impl_;
   for (const KeptBranches::Branch& branch : kept.all) {
