@@ -117,6 +117,7 @@ if(EMSCRIPTEN)
   set(CMAKE_C_ARCHIVE_FINISH "")
   set(CMAKE_CXX_ARCHIVE_FINISH "")
   # At this level, em++ skips Binaryen, which takes most of a link's time and saves 2 % of the download.
+  # Link-time optimisation saves 1 %, with Binaryen or without.
   add_link_options(-O1)
   # The default of 64 KiB is too little for deep scenarios and for the log reader.
   add_link_options(-sSTACK_SIZE=5242880)

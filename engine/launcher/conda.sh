@@ -98,13 +98,6 @@ install_tool() {
       wrap "$prefix" $main clang-tidy --extra-arg=--sysroot=/
       ;;
     clang-format-22) main=bin/clang-format ;;
-    emscripten)
-      # Its package pins Binaryen 117, with which a link at -Oz fails.
-      create_environment binaryen 'binaryen>=121' || return
-      for program in "$prefix"/lib/emscripten-*; do
-        printf '\nBINARYEN_ROOT = "%s"\n' "$root/build/tools/binaryen" >>"$program/.emscripten"
-      done
-      ;;
   esac
   link_tool "$1" "$prefix/$main"
 }

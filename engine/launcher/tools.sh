@@ -9,7 +9,7 @@ tool_table="
   g++                         16   195  gxx_impl_PLATFORM=16
   nodejs                      26   50   nodejs=26
   esbuild                     -    5    esbuild
-  emscripten                  4    475  emscripten=4
+  emscripten                  4    468  emscripten=4
   g++-mingw-w64-x86-64-posix  15   120  gxx_impl_win-64=15
   clang-22                    22   245  clangxx=22 compiler-rt=22 lld=22
   clang-tidy-22               22   240  clang-tools=22 clang-22=22

@@ -14,7 +14,7 @@ OLD = {"cmake": "cmake version 3.31.6", "c++": "c++ (Debian 14.2.0-19) 14.2.0", 
 DEBIAN_13 = {"cmake": "3.31.6-2", "g++": "4:14.2.0-1", "emscripten": "3.1.69+dfsg-3", "nodejs": "20.19.2+dfsg-1"}
 # A package of conda-forge -> programs of its environment. Emscripten's brings some that must stay off PATH.
 ENVIRONMENTS = {
-    "cmake=4.4": "cmake ctest", "nodejs=26": "node npm", "ninja": "ninja", "binaryen>=121": "wasm-opt",
+    "cmake=4.4": "cmake ctest", "nodejs=26": "node npm", "ninja": "ninja",
     "gxx_impl_linux-64=16": "x86_64-conda-linux-gnu-g++ x86_64-conda-linux-gnu-gcc",
     "emscripten=4": "em++ python3 ld node", "gxx_impl_win-64=15": "x86_64-w64-mingw32-g++", "clangxx=22": "clang++",
     "clang-format=22": "clang-format"}
@@ -52,7 +52,7 @@ def add_client(place, name="micromamba", before=""):
 [ "$1 $2 $3 $5 $6 $7" = "create --yes --prefix --override-channels --channel conda-forge" ] || exit
 echo "$8" >>{place.tools}/client.log
 [ ! -e "$4" ] || exit
-mkdir -p "$4/bin" "$4/lib/emscripten-4" "$HOME/.conda" "$XDG_CACHE_HOME/conda" "$CONDA_PKGS_DIRS" "$MAMBA_ROOT_PREFIX"
+mkdir -p "$4/bin" "$HOME/.conda" "$XDG_CACHE_HOME/conda" "$CONDA_PKGS_DIRS" "$MAMBA_ROOT_PREFIX"
 case $8 in {rows}esac
 for program in $programs; do cp {place.tools}/packaged-$program "$4/bin/$program"; done
 {before}""")
@@ -127,7 +127,7 @@ def test_conda_forge_has_the_rest(old, client):
 
 
 @pytest.mark.parametrize("words, packages", [
-    ("web --build-only", "emscripten=4 binaryen>=121 nodejs=26"), ("run s.json -q", "gxx_impl_linux-64=16"),
+    ("web --build-only", "emscripten=4 nodejs=26"), ("run s.json -q", "gxx_impl_linux-64=16"),
     ("build windows", "gxx_impl_win-64=15"), ("build asan", "gxx_impl_linux-64=16 clangxx=22")])
 def test_only_what_the_command_needs_is_installed(old, words, packages):
     old.remove("clang++-22")
@@ -136,11 +136,10 @@ def test_only_what_the_command_needs_is_installed(old, words, packages):
     assert done.returncode == 0 and old.called("client") == ["cmake=4.4", *packages.split()], done
 
 
-def test_emscripten_gets_its_binaryen_and_hides_nothing(old):
+def test_emscripten_hides_nothing(old):
     add_client(old)
     assert old.call("web", "--build-only").returncode == 0
     tools = old.repository / "build/tools"
-    assert f'BINARYEN_ROOT = "{tools}/binaryen"' in (tools / "emscripten/lib/emscripten-4/.emscripten").read_text()
     assert not {"python3", "ld"} & set(os.listdir(tools / "bin"))
     assert (tools / "bin/node").resolve() == tools / "nodejs/bin/node"
 

@@ -16,7 +16,11 @@ import { filesIn } from './files_in.mjs';
 export function writeCompressed(file, bytes, quality = 4) {
   const gzip = gzipSync(bytes, { level: Math.min(quality, 9) });
   const brotli = brotliCompressSync(bytes, {
-    params: { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length },
+    params: {
+      [constants.BROTLI_PARAM_QUALITY]: quality,
+      [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
+      [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,  // the default is smaller than a program
+    },
   });
   writeFileSync(file, bytes);
   if (gzip.length < bytes.length) writeFileSync(`${file}.gz`, gzip);
