@@ -201,7 +201,7 @@ def test_earlier_remarks_stay(grade):
     saved, _ = graded(f"Name,Email\nAda,{ADA}\nBen,ben@example.org\n")
     assert graded(saved)[0] == saved
     noted, _ = graded(saved.replace("No submission", "has an extension"))
-    assert noted == saved.replace("No submission", "No submission; earlier: has an extension")
+    assert noted == saved.replace("No submission", '"No submission; earlier: has an extension"')
     assert graded(noted)[0] == noted
 
 

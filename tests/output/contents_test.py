@@ -81,7 +81,7 @@ def test_a_link_that_its_receiver_would_refuse_is_not_made(call):
     document = read_json(DOCUMENT)
     busy = {"raftarium": 8, "title": "Busy", "duration": "600s", "cluster": {"members": 15, "tick": "1ms"}}
     first = {**document["branches"][0], "acts": [], "end_us": 600_000_000}
-    call.refused(["share", write("busy.json", {**document, "scenario": busy, "branches": [first], "at": 0})],
+    call.refused(["share", write("busy.json", {**document, "scenario": busy, "branches": [first], "b": 0})],
                  "at most 2,000,000 events in all; send the file instead")
 
 
