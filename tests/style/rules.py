@@ -88,6 +88,7 @@ MAINS = ("engine/tools/cli/main.cpp", "engine/tools/cluster/main.cpp", "viz/desk
 PROCESS = "engine/tools/check/run/process.cpp"  # starts foreign programs
 CONFINEMENT = "engine/tools/check/run/confinement."  # separates them from the system
 PRIVATE_ROOT = "engine/tools/check/run/private_root.cpp"  # and from its files
+USAGE = "engine/tools/check/run/usage.cpp"  # measures what they take
 OUTPUT = "engine/tools/output/"  # writes the files of all commands
 PLATFORM = "engine/tools/platform/"  # has a source for each system
 LIBRARIES = {
@@ -130,7 +131,7 @@ LIBRARIES = {
     "pthread.h": (PLATFORM, "engine/world/hunt/common/workers.cpp"),
     "fcntl.h": ("engine/core/storage/", PROCESS, CONFINEMENT, PRIVATE_ROOT, PLATFORM, "viz/desktop/", "tests/"),
     "unistd.h": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/",
-                 CONFINEMENT, PRIVATE_ROOT, PLATFORM, "tests/"),
+                 CONFINEMENT, PRIVATE_ROOT, USAGE, PLATFORM, "tests/"),
     "grp.h": (CONFINEMENT,),
     "poll.h": (PROCESS,),
     "sched.h": (CONFINEMENT, PLATFORM),
@@ -138,7 +139,7 @@ LIBRARIES = {
     "cxxabi.h": ("tests/unit/viz/",),  # to name the activities that random visits reach
     "dlfcn.h": ("tests/cluster/",),    # to make syncs slow
     "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", PLATFORM,
-             CONFINEMENT, PRIVATE_ROOT, "tests/"),
+             CONFINEMENT, PRIVATE_ROOT, USAGE, "tests/"),
     "windows.h": (PLATFORM, "viz/desktop/"),
     "io.h": (PLATFORM,),
     "netinet/": ("engine/tools/cluster/", "tests/bench/"),

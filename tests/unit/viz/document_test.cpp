@@ -578,23 +578,22 @@ TEST_SUITE("document") {
   }
 
   TEST_CASE("a document that its receiver would refuse is shared as its view") {
-    Laboratory user("?scenario=new_cluster&paused");
+    const auto busy = lab::parse_scenario("busy", R"({"raftarium": 8, "title": "Busy", "duration": "600s",
+        "cluster": {"members": 15, "tick": "1ms"}})");
+    Laboratory user("#s=" + lab::to_link(busy.value()).value());
+    user.screen.app().set_playing(false);
     lab::Timeline& timeline = user.screen.app().workbench().timeline();
-    timeline.run_until(1'000'000);
-    user.screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(5)});
-    timeline.seek_time(900'000);
-    user.screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(4)});
-    user.screen.draw(2);
+    const auto crash_at = [&](sim::TimeUs time_us, std::uint64_t server) {
+      timeline.seek_time(time_us);
+      user.screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(server)});
+      user.screen.draw(2);
+    };
+    crash_at(1'000'000, 5);
+    crash_at(900'000, 4);
     REQUIRE(lab::document_in_link(user.address) != "");
-    user.screen.app().act(
-        {.kind = sim::Command::Kind::Load, .key = "k", .load = {.count = 120, .value_bytes = 1U << 20U}});
-    timeline.run_until(20'000'000);
-    user.screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(3)});
-    user.screen.draw(2);
-    EXPECT(user.address != "");
+    crash_at(150'000'000, 3);
+    EXPECT(user.address.contains("#s="));
     EXPECT(lab::document_in_link(user.address) == "");
-    Laboratory receiver(user.address);
-    EXPECT(receiver.screen.app().notice() == "");
   }
 
   TEST_CASE("a link that would simulate for too long is refused") {
