@@ -16,7 +16,7 @@ Unmet dependencies|unmet dependencies|held broken packages
 Failed to fetch compiler version
   Emscripten does not start. Delete the folder build/tools, or activate your emsdk again.
 PackagesNotFound|nothing provides|does not exist .perhaps a typo
-  conda-forge lacks a tool for this system. Install it yourself (see assets/docs/systems.md), and put it on PATH.
+  The tool was not found. Check ~/.condarc for an offline mode or a mirror, or put the tool on PATH yourself.
 Failed to fetch [a-z+]+:|Unable to fetch|could not be fetched|Download error|CondaHTTPError|CondaSSLError
   A download failed. Check your network and proxy, and run this command again.
 Could not get lock

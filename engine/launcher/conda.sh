@@ -21,6 +21,8 @@ micromamba_step() {
   [ "$(id -u)" != 0 ] || sudo=''
   if [ -z "$missing" ]; then
     :
+  elif [ -n "$sudo" ] && ! command -v sudo >/dev/null; then
+    tell "(Ask an administrator to install these first:$missing)"
   elif has_apt; then
     printf '%s' "${sudo}apt-get update && ${sudo}apt-get install -y ca-certificates$missing && "
   elif command -v dnf >/dev/null; then

@@ -66,17 +66,17 @@ there_already() {
   esac
 }
 
-# apt_version PACKAGE: prints the version that apt would install, if it knows one. apt-cache takes an unknown name for a
-# regular expression, so that "g++-16" finds other packages.
-apt_version() {
-  { apt-cache show --no-all-versions "$1" 2>/dev/null || true; } |
-    awk -v wanted="$1" '$1 == "Package:" { name = $2 } $1 == "Version:" && name == wanted { print $2 }'
-}
+# apt_version PACKAGE: prints the version that apt would install of a tool, if divide_tools() has found one.
+apt_version() { awk -v wanted="$1" '$1 == wanted { print $2 }' <<<"$apt_versions"; }
 
 # Divides the caller's `tools` into `from_apt`, which has the packages' names, and `from_conda`.
 divide_tools() {
   local package name found
   from_apt=() from_conda=()
+  ((${#tools[@]} > 0)) || return 0
+  # One call, because each takes seconds where apt keeps no cache, as in containers.
+  apt_versions=$({ apt-cache show --no-all-versions "${tools[@]}" "${tools[@]/%g++/g++-16}" 2>/dev/null || true; } |
+    awk '$1 == "Package:" { name = $2 } $1 == "Version:" && !seen[name]++ { print name, $2 }')
   for package in ${tools[@]+"${tools[@]}"}; do
     for name in "$package" "${package/%g++/g++-16}"; do
       found=$(apt_version "$name")
@@ -123,7 +123,7 @@ can_be_root() {
 
 # install_with_apt PACKAGE...: installs those that are missing, and those of the caller's `tools` that are new enough.
 install_with_apt() {
-  local installed chosen=() from_apt from_conda package
+  local installed apt_versions chosen=() from_apt from_conda package
   installed=" $(dpkg-query -W -f '${db:Status-Abbrev}${Package}\n' | sed -n 's/^ii *//p' | tr '\n' ' ') "
   divide_tools
   choose "$@"

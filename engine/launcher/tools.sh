@@ -140,7 +140,11 @@ find_tool() {
 
 # Puts the links first on PATH. Tools from conda-forge contain their own path, so a moved checkout loses them.
 use_tool_links() {
-  if [[ -f build/tools/checkout && $(<build/tools/checkout) != "$root" ]]; then rm -rf build/tools; fi
+  if [[ -f build/tools/checkout && $(<build/tools/checkout) != "$root" ]]; then
+    tell "The checkout has moved from $(<build/tools/checkout). Its tools contain that path," \
+      "so they must be installed again."
+    rm -rf build/tools
+  fi
   [[ $PATH == "$tool_links":* ]] || export PATH=$tool_links:$PATH
 }
 

@@ -207,6 +207,7 @@ def test_a_moved_checkout_installs_its_tools_again(old):
     moved = old.repository.rename(old.repository.with_name("moved"))
     done = old.call("build", launcher=moved / "raftarium")
     assert done.returncode == 0 and len(old.called("client")) == 4 and "built afresh" in done.stderr, done
+    assert f"The checkout has moved from {old.repository}." in done.stderr
 
     spaced = moved.rename(moved.with_name("my folder"))
     done = old.call("build", launcher=spaced / "raftarium")
