@@ -24,8 +24,8 @@ inline const std::map<std::string_view, double> kRecorded = {
     {"save of 1 x 128 B without a sync, against etcd 3.4", 2.2},
     {"recovery of a 1 GB log, processor time, against reading and a checksum", 0.40},
     // world
-    {"events idle, all checkers, against WebAssembly", 1.8},
-    {"events under load, all checkers, against WebAssembly", 2.2},
+    {"events idle, all checkers, against WebAssembly", 1.9},
+    {"events under load, all checkers, against WebAssembly", 1.8},
     {"copy, 100,000 entries a member, against WebAssembly", 2.2},
     {"memory of that copy", 72},
     {"search, 3,400 events of 50 clients on 10 keys, against WebAssembly", 1.7},
