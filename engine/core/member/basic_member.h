@@ -292,6 +292,7 @@ class BasicMember {
   // Sends all trace points to `tracer` from now on, also after restarts. A tracer that wants only decisions gets those
   // instead. Null turns this off. Copies of the member have no tracer.
   void set_tracer(raft::Observer* tracer) { recorder_.tell(tracer); }
+  raft::Observer* tracer() const { return recorder_.tracer(); }
   // See raft::RawNode::set_hook(). The hook stays after a restart.
   void set_hook(const std::shared_ptr<const raft::RuleHook>& hook) {
     config_.hook = hook;
@@ -350,6 +351,7 @@ class BasicMember {
     void trace(const raft::TracePoint& point) override { tracer_->trace(point); }
     void mistaken(const raft::Mistake& mistake) override { mistakes.push_back(mistake); }
     void decided(const raft::Decision& decision) override { tracer_->decided(decision); }
+    raft::Observer* tracer() const { return tracer_; }
     void tell(raft::Observer* tracer) {
       tracer_ = tracer;
       want_decisions(tracer != nullptr && tracer->wants_decisions());

@@ -100,6 +100,7 @@ base::Result<Command> World::resolve(const Command& command) const {
     }
   }
   if (command.kind == Command::Kind::AddServer) resolved.node = server_to_add();
+  if (command.message_type != raft::MessageType::MsgHup) number_message(resolved);
   if (command.kind == Command::Kind::RemoveServer && command.node == raft::kNone)
     resolved.node = server_to_remove(config_.has("remove_failed_first"));
   if (!missing.empty()) return base::Error{missing};

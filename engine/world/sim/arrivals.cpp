@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "base/text.h"
 #include "sim/old_versions/frozen_texts.h"
 #include "sim/world.h"
 #include "storage/snapshot_file.h"
@@ -100,11 +101,52 @@ bool World::has_arrived(const Flight& flight) const {
   return (is_paused && flight.deliver_us <= now_us_) || waits_for_turn(flight);
 }
 
+void World::number_message(Command& command) const {
+  if (command.message != 0 || is_about_client(command)) return;
+  std::uint32_t left = command.nth;
+  for (const auto& [id, flight] : flights()) {
+    const bool has_type = flight.message.type == command.message_type ||
+                          raft::apparent_type(flight.message) == command.message_type;
+    if (!has_type || flight.from() != command.node || flight.to() != command.peer || is_held(flight) ||
+        --left > 0)
+      continue;
+    command = {.kind = command.kind, .message = id, .at_once = command.at_once};
+    return;
+  }
+}
+
+std::string World::list_flights() const {
+  constexpr std::size_t kMaxListed = 12;
+  if (flights().empty()) return "no other message is in flight";
+  std::string list = "in flight:";
+  std::size_t listed = 0;
+  for (const auto& [id, flight] : flights()) {
+    if (listed == kMaxListed) return base::text(list, ", and ", flights().size() - listed, " more");
+    list += base::text(listed++ == 0 ? " " : ", ", id, " (",
+                       raft::describe(raft::apparent_type(flight.message)), " from ", name(flight.from()),
+                       " to ", name(flight.to()), ')');
+  }
+  return list;
+}
+
 base::Status World::check_message(const Command& command) const {
+  if (command.message_type != raft::MessageType::MsgHup) {
+    if (command.message != 0 || is_about_client(command))
+      return base::Error{R"(expected one of "message", "type", "request" and "reply", got several)"};
+    if (!is_member(command.node) || !is_member(command.peer))
+      return base::Error{R"(expected servers in "from" and "to")"};
+    return base::Error{
+        base::text(command.nth > 1 ? base::text("fewer than ", command.nth, " messages ") : "no ",
+                   raft::describe(command.message_type), " from ", name(command.node), " to ",
+                   name(command.peer), command.nth > 1 ? " are" : " is", " under way; ", list_flights())};
+  }
   if (is_about_client(command)) return check_client_message(command);
   const auto at = flights().find(command.message);
   if (at == flights().end()) {
-    return base::Error{wording_.say(frozen::kNotInFlight, "message {0} is not in flight", command.message)};
+    const bool was_sent = command.message != 0 && command.message <= traffic_.last_id();
+    return base::Error{wording_.say(
+        frozen::kNotInFlight, "message {0} {1}; {2}", command.message,
+        std::string(was_sent ? "has already arrived or been lost" : "has not been sent"), list_flights())};
   }
   if (has_arrived(at->second) && command.kind != Command::Kind::Duplicate) {
     return base::Error{wording_.say(frozen::kWaitsAtReceiver, "message {0} has arrived and waits for {1}",

@@ -40,6 +40,11 @@ bool is_about_message(Command::Kind kind) {
 
 bool is_about_client(const Command& command) { return command.request != 0 || command.reply != 0; }
 
+bool names_message(const Command& command) {
+  return command.message != 0 || is_about_client(command) ||
+         command.message_type != raft::MessageType::MsgHup;
+}
+
 bool stands_in_for_time(const Command& command) {
   using Kind = Command::Kind;
   if (command.kind == Kind::Deliver) return command.at_once || is_about_client(command);
@@ -107,6 +112,8 @@ std::string main_part(const Command& command, const Names& names) {
     case Kind::Drop:
     case Kind::Deliver:
       if (command.reply != 0) return text(" the reply to request ", command.reply);
+      if (command.message_type != raft::MessageType::MsgHup)
+        return text(' ', raft::describe(command.message_type), who, "->", names.of(command.peer));
       return command.request != 0 ? text(" request ", command.request) : text(" message ", command.message);
     case Kind::AddServer:
     case Kind::RemoveServer:

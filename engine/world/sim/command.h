@@ -64,8 +64,8 @@ struct DiskChance {
   const char* many;     // "writes are cut short"
   const char* one;      // "write"
   const char* does;     // "is cut short"
-  std::uint32_t DiskSettings::*per_million;
-  std::uint32_t storage::DiskFaultRates::*rate;
+  std::uint32_t DiskSettings::* per_million;
+  std::uint32_t storage::DiskFaultRates::* rate;
 };
 // Lying syncs and the faults after them can destroy durable data. Nothing is lost for good while a majority of disks
 // is spared.
@@ -260,6 +260,10 @@ struct Command {
   bool at_once = false;
   std::uint64_t request = 0;  // Drop, Deliver, Retry: see Request::id
   std::uint64_t reply = 0;    // Drop, Deliver: the reply to this request
+  // Drop, Deliver, in place of `message`: of the messages of this type in flight from `node` to `peer`, the `nth`
+  // oldest.
+  raft::MessageType message_type = raft::MessageType::MsgHup;  // MsgHup: none
+  std::uint32_t nth = 1;
 
   friend bool operator==(const Command&, const Command&) = default;
 };
@@ -275,6 +279,8 @@ bool is_of_clients(Command::Kind kind);
 bool is_about_message(Command::Kind kind);
 // True if the command names a client's request or its reply instead.
 bool is_about_client(const Command& command);
+// True if the command says which message it means, so that no trigger has to.
+bool names_message(const Command& command);
 // True if the command does what the network or a timer would do later. Its step then goes on like any other.
 bool stands_in_for_time(const Command& command);
 // True for those, and for the other commands that exist for a paused cluster: DropAll, and Drop for a client.

@@ -157,6 +157,23 @@ constexpr Field kDelay = time_field<&Command::delay_us>("delay_us", "delay", kMa
 
 // The network.
 constexpr Field kMessage = number_field<&Command::message>("message", "message", Type::Number, 0, kExact);
+using raft::MessageType;
+constexpr std::array kMessageTypes{means("MsgProp", MessageType::MsgProp),
+                                   means("MsgApp", MessageType::MsgApp),
+                                   means("MsgAppResp", MessageType::MsgAppResp),
+                                   means("MsgVote", MessageType::MsgVote),
+                                   means("MsgVoteResp", MessageType::MsgVoteResp),
+                                   means("MsgSnap", MessageType::MsgSnap),
+                                   means("MsgHeartbeat", MessageType::MsgHeartbeat),
+                                   means("MsgHeartbeatResp", MessageType::MsgHeartbeatResp),
+                                   means("MsgTransferLeader", MessageType::MsgTransferLeader),
+                                   means("MsgTimeoutNow", MessageType::MsgTimeoutNow),
+                                   means("MsgReadIndex", MessageType::MsgReadIndex),
+                                   means("MsgReadIndexResp", MessageType::MsgReadIndexResp),
+                                   means("MsgPreVote", MessageType::MsgPreVote),
+                                   means("MsgPreVoteResp", MessageType::MsgPreVoteResp)};
+constexpr Field kMessageType = word_field<&Command::message_type>("type", kMessageTypes);
+constexpr Field kNth = number_field<&Command::nth>("nth", "nth", Type::Number, 1, kMaxMessagesInFlight);
 constexpr Field kAtOnce = truth_field<&Command::at_once>("at_once", "at_once");
 constexpr Field kRequest = number_field<&Command::request>("request", "request", Type::Number, 1, kExact);
 constexpr Field kReply = number_field<&Command::reply>("reply", "reply", Type::Number, 1, kExact);
@@ -333,7 +350,7 @@ ActionRow make_row(Kind kind) {
               {node},
               " {node}",
               "{node} is paused.",
-              "Its clock stops, and incoming messages queue up."};
+              "Its clock stops, and messages from other servers queue up."};
     case Kind::Resume:
       return {"resume", {node}, " {node}", "{node} resumes.", "It does not know how long it was paused."};
     case Kind::Isolate:
@@ -374,7 +391,14 @@ ActionRow make_row(Kind kind) {
                {&kBandwidth, kFree, "Bytes/s (0: unlimited)", ", {bytes_per_second} bytes a second",
                 ". It carries {bytes_per_second} bytes a second, so messages queue up"}}};
     case Kind::Drop:
-      return {"drop", {message, {&kRequest, kFree}, {&kReply, kFree}}};
+      return {"drop",
+              {message,
+               {&kRequest, kFree},
+               {&kReply, kFree},
+               {&kFrom, kFree},
+               {&kTo, kFree},
+               {&kMessageType, kFree},
+               {&kNth, kFree}}};
     case Kind::DropAll:
       return {"drop_all", {}, "", "All messages in flight are lost.", "They were dropped on purpose."};
     case Kind::Heartbeat:
@@ -392,7 +416,15 @@ ActionRow make_row(Kind kind) {
     case Kind::Duplicate:
       return {"duplicate", {message}, " message {message}"};
     case Kind::Deliver:
-      return {"deliver", {message, {&kAtOnce, kFree}, {&kRequest, kFree}, {&kReply, kFree}}};
+      return {"deliver",
+              {message,
+               {&kAtOnce, kFree},
+               {&kRequest, kFree},
+               {&kReply, kFree},
+               {&kFrom, kFree},
+               {&kTo, kFree},
+               {&kMessageType, kFree},
+               {&kNth, kFree}}};
     case Kind::Delay:
       return {"delay", {{&kDelay, kNeeded, "Delay"}, message}, " message {message} by {delay_us} us"};
     case Kind::Drift:

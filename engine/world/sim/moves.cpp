@@ -3,6 +3,7 @@
 #include "sim/moves.h"
 
 #include <algorithm>
+#include <memory>
 #include <vector>
 
 #include "base/text.h"
@@ -18,6 +19,27 @@ ClientMessage client_message_of(const Command& command) {
 
 // A slow process with an empty queue skips its delay.
 bool is_busy(const Replica& r) { return !r.waiting.empty() || r.waits_for_disk(); }
+
+// Collects a member's decisions. Its earlier tracer, if any, still gets all that it has asked for.
+class DecisionCollector : public raft::Observer {
+ public:
+  DecisionCollector(std::vector<raft::Decision>& decisions, raft::Observer* earlier)
+      : decisions_(decisions), earlier_(earlier) {
+    want_decisions(true);
+    want_traces(earlier != nullptr && (earlier->traces() || !earlier->wants_decisions()));
+  }
+
+ private:
+  void observe(const raft::Event& /*event*/) override {}
+  void trace(const raft::TracePoint& point) override { earlier_->trace(point); }
+  void decided(const raft::Decision& decision) override {
+    if (!decision.ruling) decisions_.push_back(decision);
+    if (earlier_ != nullptr && earlier_->wants_decisions()) earlier_->decided(decision);
+  }
+
+  std::vector<raft::Decision>& decisions_;
+  raft::Observer* earlier_;
+};
 
 }  // namespace
 
@@ -103,14 +125,19 @@ void World::make_move(const Command& command) {
     case Kind::Retry: {
       // The attempt that waits in the client's backoff is replaced.
       const auto is_planned = [&](const Due& due) {
-        return (due.kind == Due::Kind::Ask || due.kind == Due::Kind::Timeout) &&
-               due.subject == command.request - 1;
+        return due.kind == Due::Kind::Ask && due.subject == command.request - 1;
       };
       while (agenda_.take_first(is_planned)) continue;
+      agenda_.cancel_timeouts(command.request - 1);
       return clients_.retry_now(*this, command.request);
     }
     case Kind::Operate: {
-      const auto look = agenda_.take_first([](const Due& due) { return due.kind == Due::Kind::Operate; });
+      // The queues take turns. By their times, one that is due sooner after each step would starve the other.
+      std::uint64_t oldest = UINT64_MAX;
+      for (const Due& due : agenda_.others()) {
+        if (due.kind == Due::Kind::Operate) oldest = std::min(oldest, due.sequence);
+      }
+      const auto look = agenda_.take_first([&](const Due& due) { return due.sequence == oldest; });
       return on_operate(static_cast<std::size_t>(look.value().subject));
     }
     default: {
@@ -138,7 +165,16 @@ void World::deliver_at_once(const Command& command) {
     if (is_busy(r))
       return wait_turn(r, Due{.time_us = now_us_, .subject = command.message, .kind = Due::Kind::Delivery});
   }
+  if (!tracks_deliveries_ || r.process != ProcessState::Running) return hand_over(command.message);
+  const auto delivery =
+      std::make_shared<Delivery>(steps_, flights().at(command.message).message, r.member().status());
+  raft::Observer* const tracer = r.member().tracer();
+  DecisionCollector collector(delivery->decisions, tracer);
+  const raft::NodeId receiver = delivery->message.to;
+  r.member().set_tracer(&collector);
   hand_over(command.message);
+  replica(receiver).member().set_tracer(tracer);
+  delivery_ = delivery;
 }
 
 // In a running cluster, a silent leader has been silent for every follower by the time that one of them times out.

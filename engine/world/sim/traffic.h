@@ -44,6 +44,7 @@ class Traffic {
     return flights().size() * sizeof(Flights::value_type) + entries_in_flight_ * sizeof(raft::Entry);
   }
   const MessageCounts& counts() const { return counts_; }
+  std::uint64_t last_id() const { return last_id_; }  // of the newest message
   const Network& network() const { return network_.links(); }
   bool waits_at_clog(const Scene& scene, const Flight& flight) const {
     return network_.waits_at_clog(flight, scene.now_us());

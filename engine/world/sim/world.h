@@ -15,6 +15,7 @@
 
 #include "base/hash.h"
 #include "base/result.h"
+#include "raft/decision.h"
 #include "sim/agenda.h"
 #include "sim/checkers.h"
 #include "sim/clients.h"
@@ -41,6 +42,14 @@ struct RealDisks {
   std::uint32_t run = 0;
 };
 inline constexpr std::uint32_t kMaxRuns = 60'000;
+
+// A message that was delivered by hand, and what its receiver decided.
+struct Delivery {
+  std::uint64_t step = 0;  // World::steps() after it
+  raft::Message message;
+  raft::Status before;  // of the receiver
+  std::vector<raft::Decision> decisions{};
+};
 
 class World : private Scene {
  public:
@@ -167,6 +176,11 @@ class World : private Scene {
   // Reports every trace point of every member to `tracer`, which must outlive the world. Copies have no tracer, nor
   // do servers that are added or get new settings later.
   void set_tracer(raft::Observer* tracer);
+  // Null unless the last step has delivered a message by hand to a running server, and deliveries are tracked.
+  const Delivery* delivery() const {
+    return delivery_ && delivery_->step == steps_ ? delivery_.get() : nullptr;
+  }
+  void track_deliveries(bool tracks) { tracks_deliveries_ = tracks; }
   // Turns all checks off, to measure what they cost. They cannot be turned on again.
   void stop_checking() { checking_ = false; }
   // Saves time if nobody will ask for digest(), which keeps its present value.
@@ -279,6 +293,10 @@ class World : private Scene {
   void take_request(Replica& replica, const Due& due);
   void on_report(const Due& due);
   void report(Replica& replica, const Due& due);
+  // Replaces the sender, receiver and type of a command's message by its number, if that message is in flight.
+  void number_message(Command& command) const;
+  // "In flight: 2 (MsgVote from S1 to S3), …"
+  std::string list_flights() const;
   base::Status check_message(const Command& command) const;
   bool waits_for_turn(const Flight& flight) const;
   bool has_arrived(const Flight& flight) const;
@@ -403,6 +421,8 @@ class World : private Scene {
   std::vector<std::uint32_t> displaced_;
   PlaceLog places_;
   bool tracks_places_ = false;
+  bool tracks_deliveries_ = false;
+  std::shared_ptr<const Delivery> delivery_;
   // How far advance_to() has moved an idle world since its last step. Recordings count steps, so their number must
   // not depend on how often a player has stopped the clock.
   TimeUs idle_us_ = 0;

@@ -281,7 +281,7 @@ constexpr Sentence kWorld[] = {
     {"It remembers its vote for {S}.",
      [](const Said& s) { return status(s.after, who(s)).hard_state.vote == s.who(); }},
     {"{S} is paused.", [](const Said& s) { return s.after.process(s.who()) == Process::Paused; }},
-    {"Its clock stops, and incoming messages queue up.",
+    {"Its clock stops, and messages from other servers queue up.",
      [](const Said& s) { return s.after.process(who(s)) == Process::Paused; }},
     {"{S} resumes.",
      [](const Said& s) {

@@ -148,8 +148,9 @@ TEST_CASE("a message held by a paused member can be duplicated, but not delayed"
 
 TEST_CASE("messages that are not in flight cannot be changed") {
   World world = elected(3, 7);
-  EXPECT(world.check(about(Command::Kind::Drop, 999'999)).error().message ==
-         "drop: message 999999 is not in flight");
+  EXPECT(world.check(about(Command::Kind::Drop, 999'999))
+             .error()
+             .message.starts_with("drop: message 999999 has not been sent; "));
   const std::uint64_t message = on_its_way(world);
   EXPECT(world.check(about(Command::Kind::Delay, message, -1)).error().message.find("got -1") !=
          std::string::npos);

@@ -106,6 +106,8 @@ base::Status Run::check(const sim::Command& command) const {
       return refuse(server_name(command.node) + " " + needs.otherwise);
   }
   if (command.kind < Act::Drop || command.kind > Act::Deliver) return {};
+  if (command.message_type != raft::MessageType::MsgHup)
+    return refuse(R"(your program has no message types of etcd; expected "message" or a trigger)");
   const auto packet = network_.packets().find(command.message);
   if (packet == network_.packets().end())
     return refuse(base::text("message ", command.message, " is not in flight between two servers"));

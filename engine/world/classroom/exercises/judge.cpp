@@ -387,7 +387,7 @@ base::Result<Work> perform(const Exercise& exercise, const Sample& sample) {
           return fail("its condition never became true: " + act.when->why_not(left));
         timeline.step_event();
         if (const auto message = act.when->pull(timeline.world(), left);
-            message && command.message == 0 && !sim::is_about_client(command))
+            message && !sim::names_message(command))
           command.message = *message;
       }
     }

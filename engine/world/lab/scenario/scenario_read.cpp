@@ -203,10 +203,15 @@ void read_moment(json::FieldReader& reader, const json::Json& action, const std:
   }
 }
 
-// The action must name a message by its number, or be triggered by one.
+// The action must name a message, or be triggered by one.
 void check_message(json::FieldReader& reader, const std::string& path, const Action& action) {
-  if (!sim::is_about_message(action.command.kind) || action.command.message != 0) return;
-  if (sim::is_about_client(action.command)) return;
+  const sim::Command& command = action.command;
+  if (!sim::is_about_message(command.kind)) return;
+  const bool has_type = command.message_type != raft::MessageType::MsgHup;
+  if (has_type != (command.node != raft::kNone) || has_type != (command.peer != raft::kNone) ||
+      (!has_type && command.nth != 1))
+    return reader.complain(path, R"(expected all of "from", "to" and "type" to name a message)");
+  if (sim::names_message(command)) return;
   if (action.when && action.when->kind == Trigger::Kind::MessageSent) return;
   reader.complain(
       path,

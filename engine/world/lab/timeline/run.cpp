@@ -52,6 +52,7 @@ Run::Run(std::shared_ptr<const Scenario> scenario, sim::World world)
       tracker_(*scenario_),
       moments_(scenario_) {
   world_.track_places(true);
+  world_.track_deliveries(true);
   std::uint32_t number = 0;
   for (const Action& action : scenario_->actions) {
     ++number;
@@ -68,6 +69,7 @@ void Run::schedule(sim::TimeUs time_us, const sim::Command& command, std::uint32
 
 void Run::only_track_actions() {
   telling_ = false;
+  world_.track_deliveries(false);
   world_.track_places(std::any_of(scenario_->actions.begin(), scenario_->actions.end(),
                                   [](const Action& action) { return action.follows.has_value(); }));
 }
@@ -189,7 +191,7 @@ void Run::pull_triggers() {
     const Action& action = scenario_->actions[fired.action];
     sim::Command command = action.command;
     // If the command names no message, it means the message that fired the trigger.
-    if (command.message == 0 && !sim::is_about_client(command)) command.message = fired.message;
+    if (!sim::names_message(command)) command.message = fired.message;
     schedule(world_.now_us() + action.at_us, command, static_cast<std::uint32_t>(fired.action + 1));
   }
 }
