@@ -21,6 +21,7 @@ raftarium_test(
     narration_waits_test.cpp narration_facts_backlogs.cpp narration_facts_snapshots.cpp
     narration_facts_commits.cpp narration_facts_recoveries.cpp narration_forecasts.cpp narration_recoveries_test.cpp
     narration_facts_mistakes.cpp narration_facts_probes.cpp narration_facts_settings.cpp narration_mistakes_test.cpp
+    narration_moves_test.cpp
   DEPENDS lab scenarios counterexamples)
 
 raftarium_test(NAME rules SOURCES rulebook_test.cpp changed_rules_test.cpp code_test.cpp published_mistakes_test.cpp

@@ -273,6 +273,10 @@ constexpr Sentence kCore[] = {
      [](const Said& s) {
        return was_coming(s.before, Type::MsgTimeoutNow, s.who(), s.line.node) && !leads_without_handover(s);
      }},
+    {"It skips the pre-vote too.",
+     [](const Said& s) {
+       return s.after.config().of(s.line.node).pre_vote && term(s.before, s.line.node) < s.line.term;
+     }},
     {"{S} sent it TimeoutNow, but aborted the leadership transfer before the message arrived.",
      [](const Said& s) {
        return was_coming(s.before, Type::MsgTimeoutNow, s.who(), s.line.node) &&

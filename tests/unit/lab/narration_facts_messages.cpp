@@ -14,7 +14,9 @@ using Kind = sim::Command::Kind;
 using Type = raft::MessageType;
 
 // How a reader tells the kinds of messages apart. The receiver's name replaces the #.
-std::string words_for(Type type, bool rejects) {
+std::string words_for(Type type, bool rejects, raft::Index index) {
+  if (rejects && index.is_zero() && (type == Type::MsgAppResp || type == Type::MsgHeartbeatResp))
+    return "rejection of #'s old term";
   switch (type) {
     case Type::MsgApp:
       return "AppendEntries to #";
@@ -31,7 +33,7 @@ std::string words_for(Type type, bool rejects) {
     case Type::MsgHeartbeat:
       return "heartbeat to #";
     case Type::MsgHeartbeatResp:
-      return "reply to #'s heartbeat";
+      return rejects ? "rejection of #'s heartbeat" : "reply to #'s heartbeat";
     case Type::MsgSnap:
       return "InstallSnapshot to #";
     case Type::MsgProp:
@@ -50,8 +52,8 @@ std::string words_for(Type type, bool rejects) {
 }
 
 // True if the sentence names the sender, the kind and the receiver of this message.
-bool names(const Said& s, NodeId from, NodeId to, Type type, bool rejects) {
-  std::string words = words_for(type, rejects);
+bool names(const Said& s, NodeId from, NodeId to, Type type, bool rejects, raft::Index index) {
+  std::string words = words_for(type, rejects, index);
   words.replace(words.find('#'), 1, base::text("S", to.value()));
   return s.who() == from && s.words.text.front() == words;
 }
@@ -62,12 +64,13 @@ template <Kind kind>
 bool names_its_message(const Said& s) {
   if (!acted(s.after, kind)) return false;
   const raft::Message& message = s.before.flights().at(action(s).message).message;
-  return names(s, message.from, message.to, message.type, message.reject);
+  return names(s, message.from, message.to, raft::apparent_type(message), message.reject, message.index);
 }
 
 bool is_lost(const Said& s) {
   return std::ranges::any_of(s.after.events(), [&](const sim::Event& e) {
-    return e.kind == sim::Event::Kind::Lost && names(s, e.node, e.peer, e.message_type, e.message_reject);
+    return e.kind == sim::Event::Kind::Lost &&
+           names(s, e.node, e.peer, e.apparent_type(), e.message_reject, e.message_index);
   });
 }
 
@@ -165,7 +168,8 @@ constexpr Sentence kMessages[] = {
     {"That message is {S}'s {*}.",
      [](const Said& s) {
        const raft::Message& message = s.after.flights().at(action(s).message).message;
-       return names(s, message.from, message.to, message.type, message.reject);
+       return names(s, message.from, message.to, raft::apparent_type(message), message.reject,
+                    message.index);
      }},
     {"It will still be lost.", [](const Said& s) { return fate_of(s) == Fate::Lost; }},
     {"It still has to wait in the link's queue.",

@@ -224,7 +224,7 @@ constexpr Sentence kRecoveries[] = {
     {"No server can reach a majority.", nobody_reaches_majority},
     {"Only {n} of {n} voters is running.", [](const Said& s) { return s.n() == 1 && are_few_running(s); }},
     {"Only {n} of {n} voters are running.", [](const Said& s) { return s.n() != 1 && are_few_running(s); }},
-    {"Until one does, no new election can be won, and no new entry can commit.",
+    {"Until a server reaches a majority, no new election can be won, and no new entry can commit.",
      [](const Said& s) { return !s.after.bends_rules() && !s.after.config().bugs.any(); }},
     // Elections without a winner.
     {"The vote in term {n} is split between {S&}.",

@@ -58,7 +58,7 @@ TEST_CASE("a handover, a removal and a commit of an older term are each named co
   EXPECT(
       stood.front() ==
       "S2 starts an election for term 2. S1 sent it TimeoutNow to transfer leadership, so it does not wait for "
-      "its timer.");
+      "its timer. It skips the pre-vote too.");
   const auto removal = story_of(R"("seed": 1, "duration_ms": 2000, "cluster": {"members": 2}, "actions": [
     {"at_ms": 50, "do": "timeout", "node": "S1"}, {"at_ms": 1000, "do": "reconfigure", "remove": ["S1"]}])");
   EXPECT(told(removal, "S1 steps down as leader of term 1.").size() == 1);

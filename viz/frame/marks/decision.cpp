@@ -77,7 +77,7 @@ std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::Last
   mark.time_us = after.now_us();
   mark.server =
       played.decisions.empty() ? after.events().front().node : played.decisions.front().decision.node;
-  ReplayedStep step{timeline, before, after};
+  ReplayedStep step{{after}, timeline, before};
   for (lab::TimedDecision& one : played.decisions) {
     if (one.decision.node == mark.server && !one.decision.ruling)
       step.decisions.push_back(std::move(one.decision));
@@ -97,6 +97,11 @@ std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::Last
         mark.mistake.empty())
       mark.mistake = one.text;
   }
+  step.server = mark.server;
+  step.change = mark.change;
+  step.has_mistake = !mark.mistake.empty();
+  if (contains(before.members(), mark.server) && before.member(mark.server).running())
+    step.member_before = &before.member(mark.server);
   add_cause(step, mark);
   add_verdict(step, mark);
   add_evidence(step, mark);
@@ -136,30 +141,6 @@ std::shared_ptr<const DecisionMark> decision_at(const lab::Timeline& timeline, s
 }
 
 }  // namespace
-
-const raft::Decision* ReplayedStep::find(raft::Rule rule) const {
-  const raft::Decision* found = nullptr;
-  for (const raft::Decision& one : decisions) {
-    if (one.rule == rule && (found == nullptr || one.taken || !found->taken)) found = &one;
-  }
-  return found;
-}
-
-const sim::Event* ReplayedStep::find(sim::Event::Kind kind) const {
-  const auto found = std::find_if(after.events().rbegin(), after.events().rend(),
-                                  [&](const sim::Event& one) { return one.kind == kind; });
-  return found == after.events().rend() ? nullptr : &*found;
-}
-
-std::optional<raft::Entry> entry_in(const sim::World& world, raft::NodeId server, raft::Index index) {
-  const auto read = [&](const auto& log) -> std::optional<raft::Entry> {
-    if (index < log.first_index() || index > log.last_index()) return std::nullopt;
-    const auto found = log.entries(index, index + 1, raft::kNoLimit);
-    return found.entries.empty() ? std::nullopt : std::optional(found.entries.front());
-  };
-  const member::Member& member = world.member(server);
-  return member.running() ? read(member.node()) : read(member.storage());
-}
 
 std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline) {
   const std::uint64_t last = timeline.event_count();

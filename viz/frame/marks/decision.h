@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "classroom/answers/stage_details.h"
+#include "lab/telling/decision_words.h"
 #include "lab/timeline/difference.h"
 #include "raft/decision.h"
 #include "viz/frame/marks/tally.h"
@@ -54,12 +55,7 @@ struct DecisionMark {
   std::vector<std::pair<std::string, std::string>> fields;  // that counted: "lastLogTerm", "1"
   std::vector<EntryView> entries;                           // the first few
 
-  struct Sentence {
-    std::string what;  // "S4 refuses S5 its vote."
-    std::string why{};
-    std::optional<raft::Rule> rule{};
-    std::string tag{};  // stands at the server, if nothing else would show it: "steps down"
-  };
+  using Sentence = lab::DecisionSentence;
   // The step's gravest line of the story. The caption prefers it to `gist`, so that an event has one sentence.
   struct Told {
     std::string what;  // empty if the story has none but details
@@ -73,10 +69,7 @@ struct DecisionMark {
   bool turns_on_vote = false;          // on votedFor
 
   // Of `server`, if it ran both before and after the step.
-  struct Change {
-    raft::Status before;
-    raft::Status after;
-  };
+  using Change = lab::StatusChange;
   std::optional<Change> change;
   std::vector<CellMark> cells;
   // Of the first two cells, the lower server first: "term 3 ≠ term 2". Empty if they do not differ.

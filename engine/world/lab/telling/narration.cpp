@@ -127,8 +127,7 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
                            event.message_type == raft::MessageType::MsgVote;
       // A drop is told as an action.
       if (!matters || event.loss == sim::LossReason::TakenOff) return std::nullopt;
-      return Told{message_text(world, event.node, event.peer, event.message_type, false) + " is lost.",
-                  why_lost(world, event)};
+      return Told{message_text(world, event) + " is lost.", why_lost(world, event)};
     }
     case Kind::RequestSent: {
       const sim::Request& request = world.requests()[event.request - 1];
@@ -462,6 +461,12 @@ void add_which_request(const sim::World& world, const sim::Event& event, StoryLi
   line.why = line.why.empty() ? which : is_result ? text(which, " ", line.why) : text(line.why, " ", which);
 }
 
+bool is_move(const sim::World& world) {
+  if (world.events().empty() || world.events().front().kind != sim::Event::Kind::Acted) return false;
+  const sim::Command& command = *world.events().front().command;
+  return sim::is_move(command) || command.kind == sim::Command::Kind::Timeout;
+}
+
 // A retry by hand is told by its command, which names no server. It ends no attempt if the client was backing off.
 raft::NodeId abandoned_server(const sim::World& world, const sim::Event& event) {
   if (event.command == nullptr) return event.node;
@@ -499,8 +504,9 @@ void add_subject(const sim::World& world, const sim::Event& event, StoryLine& li
 
 std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
   std::vector<StoryLine> lines;
+  const bool is_of_move = is_move(world);
   for (const sim::Event& event : world.events()) {
-    if (memory.is_retry(world, event) || is_told_elsewhere(world, event)) continue;
+    if ((memory.is_retry(world, event) && !is_of_move) || is_told_elsewhere(world, event)) continue;
     const Line line = about(world, memory, event);
     if (!line) continue;
     const raft::NodeId node = event.kind == sim::Event::Kind::Raft ? event.raft.node : event.node;
@@ -510,6 +516,7 @@ std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
     if (event.kind != sim::Event::Kind::Violated) add_which_request(world, event, lines.back());
   }
   tell_mistakes(world, lines);
+  for (StoryLine& line : lines) line.is_of_move = is_of_move;
   return lines;
 }
 

@@ -68,6 +68,7 @@ struct StoryLine {
   std::uint64_t request = 0;  // Request, Retry, Reply and StaleRead
   raft::NodeId peer{};  // CatchUp and SnapshotSent: the follower. Retry: the server that was asked before
   bool is_by_hand = false;  // its step is a command of the journal
+  bool is_of_move = false;  // its step is a move by hand or a forced timeout, so it is never folded
   bool is_futile = false;   // PreVote and Election: the server reaches too few voters to win
 };
 

@@ -69,6 +69,10 @@ std::size_t StoryFold::first_open() const {
 }
 
 void StoryFold::add(const StoryLine& line) {
+  if (line.is_of_move) {
+    lines_.push_back(line);
+    return begin_section(false);
+  }
   if (line.turns) return add_turn(line);
   join_or_append(line);
   if (!line.begins_cycle || is_live_ || is_summary_) return;

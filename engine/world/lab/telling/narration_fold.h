@@ -21,6 +21,8 @@ namespace raftarium::lab {
 // ones, a line announces a summary, in which all lines that are alike become one. A new turning point ends it.
 // After the line about a livelock (StoryLine::begins_cycle), the summary begins at once.
 //
+// Moves by hand are never folded, and no line joins one from before a move.
+//
 // So the length of a story depends on how many different things happen, not on how often they do.
 class StoryFold {
  public:

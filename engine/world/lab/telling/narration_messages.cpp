@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <ranges>
+#include <utility>
 
 #include "base/check.h"
 #include "base/text.h"
 #include "lab/telling/action_words.h"
+#include "lab/telling/decision_words.h"
 #include "lab/telling/narration.h"
 #include "lab/telling/narration_parts.h"
 
@@ -32,7 +35,7 @@ constexpr MessageName kMessageNames[] = {
     {raft::MessageType::MsgPreVote, "PreVote to "},
     {raft::MessageType::MsgPreVoteResp, "pre-vote for ", "", "PreVote"},
     {raft::MessageType::MsgHeartbeat, "heartbeat to "},
-    {raft::MessageType::MsgHeartbeatResp, "reply to ", "'s heartbeat"},
+    {raft::MessageType::MsgHeartbeatResp, "reply to ", "'s heartbeat", "heartbeat"},
     {raft::MessageType::MsgSnap, "InstallSnapshot to "},
     {raft::MessageType::MsgProp, "forwarded proposal to "},
     {raft::MessageType::MsgReadIndex, "ReadIndex request to "},
@@ -57,34 +60,75 @@ const sim::Event* event_of(const sim::World& world, sim::Event::Kind kind, std::
   return found == world.events().end() ? nullptr : &*found;
 }
 
-std::string message_text(const sim::World& world, const sim::Event& event) {
-  const bool arrives = event.kind != sim::Event::Kind::Lost;
-  return lab::message_text(world, arrives ? event.peer : event.node, arrives ? event.node : event.peer,
-                           event.apparent_type(), event.message_reject);
+// `index`: the message's own. A rejection has none only if its request was of an older term, and may then answer an
+// AppendEntries or a heartbeat.
+std::string name_of_message(const sim::World& world, raft::NodeId from, raft::NodeId to,
+                            raft::MessageType type, bool rejects, raft::Index index) {
+  const std::string sender = world.name(from) + "'s ";
+  const auto* const name = std::ranges::find(kMessageNames, type, &MessageName::type);
+  if (name == std::end(kMessageNames)) return text(sender, raft::describe(type), " to ", world.name(to));
+  if (!rejects || name->rejected == nullptr) return text(sender, name->before, world.name(to), name->after);
+  const bool rejects_term = index.is_zero() && (type == raft::MessageType::MsgAppResp ||
+                                                type == raft::MessageType::MsgHeartbeatResp);
+  return text(sender, "rejection of ", world.name(to), "'s ", rejects_term ? "old term" : name->rejected);
 }
 
-// Votes, new terms, commits and repairs have lines of their own.
-std::string about_handling(const sim::World& world, const sim::Event& arrival) {
-  using Type = raft::MessageType;
-  const std::string receiver = world.name(arrival.node);
-  for (const sim::Event& e : world.events()) {
-    if (e.kind == sim::Event::Kind::Raft && e.raft.kind == raft::Event::Kind::MessageIgnored)
-      return text(receiver, " ignores it. ", because(e.raft.refusal));
-    if (e.kind != sim::Event::Kind::Sent || e.message_type != Type::MsgAppResp || e.peer != arrival.peer)
-      continue;
-    if (arrival.message_type != Type::MsgApp) continue;
-    if (world.member(arrival.peer).status().hard_state.term < e.term)
-      return receiver + " rejects it, because it is from an older term.";
-    if (e.message_reject) return receiver + " rejects it.";
-    if (e.message_index.is_zero()) return "";
-    return text(receiver, " replies that its log matches through index ", e.message_index, ".");
+// A rule, and an outcome of it that has its own line in the story, or is only bookkeeping.
+constexpr std::pair<raft::Rule, bool> kToldElsewhere[] = {{raft::Rule::Vote, false},
+                                                          {raft::Rule::PreVote, false},
+                                                          {raft::Rule::LeaderStickiness, true},
+                                                          {raft::Rule::CountVotes, true},
+                                                          {raft::Rule::CountPreVotes, true},
+                                                          {raft::Rule::StartElection, true},
+                                                          {raft::Rule::TimeoutNow, true},
+                                                          {raft::Rule::NoOp, true},
+                                                          {raft::Rule::Commit, true},
+                                                          {raft::Rule::AppendConflict, true},
+                                                          {raft::Rule::SnapshotInstall, true},
+                                                          {raft::Rule::Apply, true},
+                                                          {raft::Rule::SendHeartbeats, true}};
+
+bool holds_reply_for_sync(const sim::World& world, const DecidedStep& step) {
+  const auto is_reply = [&](const sim::Event& e) {
+    return e.kind == sim::Event::Kind::Sent && e.peer == step.peer();
+  };
+  const raft::Decision* vote = step.find(raft::Rule::Vote);
+  const bool has_written = step.find(raft::Rule::AppendNew) != nullptr || (vote != nullptr && vote->taken);
+  return has_written && world.sync_ends_us(step.server) && std::ranges::none_of(world.events(), is_reply);
+}
+
+// What the receiver of a message has decided, as the stage says it. Only the most telling decision has its reason.
+std::string about_decisions(const sim::World& world) {
+  const sim::Delivery* delivery = world.delivery();
+  if (delivery == nullptr) return "";
+  DecidedStep step{world, delivery->message.to, delivery->decisions, &delivery->message};
+  if (world.member(step.server).running())
+    step.change = {delivery->before, world.member(step.server).status()};
+  step.has_mistake = std::ranges::contains(world.mistakes(), step.server, &sim::Mistake::node);
+  std::vector<WeighedSentence> all;
+  add_sentences(step, all);
+  std::erase_if(all, [&](const WeighedSentence& one) {
+    return one.rule && (std::ranges::contains(kToldElsewhere, std::pair(*one.rule, one.is_taken)) ||
+                        (one.rule == raft::Rule::HigherTerm && step.has_led()));
+  });
+  if (all.empty()) return "";
+  const auto gist = std::ranges::max_element(all | std::views::reverse, {}, &WeighedSentence::weight);
+  std::vector<std::string> said;
+  for (const WeighedSentence& one : all) {
+    if (one.weight != RuleWeight::Routine || &one == &*gist) said.push_back(one.what);
+    if (&one == &*gist) said.push_back(one.why);
   }
-  if (arrival.message_type != Type::MsgAppResp || arrival.message_reject) return "";
-  for (const raft::ProgressView& peer : world.member(arrival.node).status().progress) {
-    if (peer.id == arrival.peer)
-      return text(receiver, "'s matchIndex for ", world.name(peer.id), " is ", peer.match, ".");
-  }
-  return "";
+  if (holds_reply_for_sync(world, step)) said.emplace_back("Its reply waits until its disk has synced.");
+  std::string words;
+  for (const std::string& one : said) words += words.empty() || one.empty() ? one : ' ' + one;
+  return words;
+}
+
+const char* about_lost_reply(const sim::Request& request) {
+  if (request.applied_as.is_zero()) return "The client waits in vain until it retries.";
+  return request.succeeded
+             ? "The write has taken effect, but the client cannot know that."
+             : "The store has rejected the write and changed nothing, but the client cannot know that.";
 }
 
 Told about_delivery_at_once(const sim::World& world, std::uint64_t id) {
@@ -92,14 +136,12 @@ Told about_delivery_at_once(const sim::World& world, std::uint64_t id) {
   if (const sim::Event* lost = event_of(world, Kind::Lost, id))
     return {message_text(world, *lost) + " is lost.", why_lost(world, *lost)};
   if (const sim::Event* arrival = event_of(world, Kind::Delivered, id))
-    return {message_text(world, *arrival) + " arrives.", about_handling(world, *arrival)};
+    return {message_text(world, *arrival) + " arrives.", about_decisions(world)};
   if (const sim::Event* part = event_of(world, Kind::SnapshotPart, id))
     return {text("Chunk ", part->part, " of ", message_text(world, *part), " arrives."), ""};
   const sim::Flight& flight = world.flights().at(id);
   const std::string receiver = world.name(flight.to());
-  return {lab::message_text(world, flight.from(), flight.to(), raft::apparent_type(flight.message),
-                            flight.message.reject) +
-              " has to wait.",
+  return {message_text(world, flight.message) + " has to wait.",
           world.network().link(flight.from(), flight.to()).clogged ? "Its link is holding messages."
           : world.process(flight.to()) == sim::ProcessState::Paused
               ? receiver + " is paused."
@@ -115,9 +157,7 @@ Told about_client_message(const sim::World& world, const sim::Command& command) 
     return {text("The client stops waiting, and retries ", what, " at ", server, "."),
             about_retry(request)};
   if (command.reply != 0) {
-    return {text(server, "'s reply to ", what, " is lost."),
-            request.applied_as.is_zero() ? "The client waits in vain until it retries."
-                                         : "The write has taken effect, but the client cannot know that."};
+    return {text(server, "'s reply to ", what, " is lost."), about_lost_reply(request)};
   }
   if (command.kind == sim::Command::Kind::Drop)
     return {text("The client's ", what, " is lost on its way to ", server, "."),
@@ -133,32 +173,29 @@ Told about_client_message(const sim::World& world, const sim::Command& command) 
 
 }  // namespace
 
-std::string message_text(const sim::World& world, raft::NodeId from, raft::NodeId to,
-                         raft::MessageType type, bool rejects) {
-  const std::string sender = world.name(from) + "'s ";
-  const auto* const name = std::ranges::find(kMessageNames, type, &MessageName::type);
-  if (name == std::end(kMessageNames)) return text(sender, raft::describe(type), " to ", world.name(to));
-  if (rejects && name->rejected != nullptr)
-    return text(sender, "rejection of ", world.name(to), "'s ", name->rejected);
-  return text(sender, name->before, world.name(to), name->after);
+std::string message_text(const sim::World& world, const raft::Message& message) {
+  return name_of_message(world, message.from, message.to, raft::apparent_type(message), message.reject,
+                         message.index);
+}
+
+std::string message_text(const sim::World& world, const sim::Event& event) {
+  const bool arrives = event.kind != sim::Event::Kind::Lost;
+  return name_of_message(world, arrives ? event.peer : event.node, arrives ? event.node : event.peer,
+                         event.apparent_type(), event.message_reject, event.message_index);
 }
 
 std::string which_message(const sim::World& world, const sim::Command& command) {
   const auto found = world.flights().find(command.message);
   if (found == world.flights().end()) return "";
-  const raft::Message& message = found->second.message;
-  return text("That message is ",
-              message_text(world, message.from, message.to, message.type, message.reject), ".");
+  return text("That message is ", message_text(world, found->second.message), ".");
 }
 
 std::string describe_last(const sim::World& world, const sim::Command& command) {
   const auto of_message = [&](const std::string& message) {
     return text(sim::describe(command.kind), ' ', message);
   };
-  if (const auto found = world.flights().find(command.message); found != world.flights().end()) {
-    const raft::Message& m = found->second.message;
-    return of_message(message_text(world, m.from, m.to, m.type, m.reject));
-  }
+  if (const auto found = world.flights().find(command.message); found != world.flights().end())
+    return of_message(message_text(world, found->second.message));
   for (const sim::Event& e : world.events()) {
     if (command.message != 0 && e.kind != sim::Event::Kind::Sent && e.message_id == command.message)
       return of_message(message_text(world, e));
@@ -173,15 +210,12 @@ Told about_message_action(const sim::World& world, const sim::Command& command) 
   if (command.kind == Kind::Drop) {
     const sim::Event* lost = event_of(world, sim::Event::Kind::Lost, command.message);
     CHECK(lost != nullptr, "message ", command.message, " was dropped without an event");
-    return {
-        message_text(world, lost->node, lost->peer, lost->message_type, lost->message_reject) + " is lost.",
-        "It was dropped on purpose."};
+    return {message_text(world, *lost) + " is lost.", "It was dropped on purpose."};
   }
   const auto found = world.flights().find(command.message);
   CHECK(found != world.flights().end(), "message ", command.message, " is not in flight after its action");
   const sim::Flight& flight = found->second;
-  const std::string message =
-      message_text(world, flight.from(), flight.to(), flight.message.type, flight.message.reject);
+  const std::string message = message_text(world, flight.message);
   if (command.kind == Kind::Delay)
     return {text(message, " is delayed by ", duration_text(command.delay_us), "."), ""};
   if (command.kind == Kind::Deliver) return about_delivery(world, flight, message);

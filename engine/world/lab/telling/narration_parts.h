@@ -38,9 +38,9 @@ std::string duration_text(sim::TimeUs time_us);
 std::string about_text(sim::TimeUs time_us);
 // "2 %", "0.05 %"
 std::string percent_text(std::uint64_t per_million);
-// "S1's vote request to S2"
-std::string message_text(const sim::World& world, raft::NodeId from, raft::NodeId to,
-                         raft::MessageType type, bool rejects);
+// "S1's RequestVote to S2". REQUIRES: the event is the arrival or the loss of a message.
+std::string message_text(const sim::World& world, const raft::Message& message);
+std::string message_text(const sim::World& world, const sim::Event& event);
 // Names the message of a refused action. Empty if the action has none, or if the message is gone.
 std::string which_message(const sim::World& world, const sim::Command& command);
 // REQUIRES: the event is the loss of a message.

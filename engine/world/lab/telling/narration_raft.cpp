@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "kv/command.h"
+#include "lab/telling/decision_words.h"
 #include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 #include "sim/quorum.h"
@@ -268,7 +269,12 @@ Line refused_vote(const sim::World& world, const Memory& memory, const sim::Even
   const bool is_old =
       e.seen_term == status.hard_state.term &&
       (status.hard_state.vote == e.peer || (same_state && status.soft_state.leader == e.peer));
-  if (is_old) return std::nullopt;
+  if (is_old && world.delivery() == nullptr) return std::nullopt;
+  if (is_old)
+    return Told{
+        what, text("The request is outdated: ", who,
+                   status.hard_state.vote == e.peer ? " has already voted for " : " already follows ", whom,
+                   " in that term.")};
   switch (e.refusal) {
     case raft::Refusal::LogBehind: {
       const bool decided = !pre && same_state && is_spent(world, status, e);
@@ -330,7 +336,8 @@ std::string why_it_stands(const sim::World& world, const Around& around, const M
       return text(world.name(leader),
                   " sent it TimeoutNow, but aborted the leadership transfer before the message arrived.");
     return text(world.name(leader),
-                " sent it TimeoutNow to transfer leadership, so it does not wait for its timer.");
+                " sent it TimeoutNow to transfer leadership, so it does not wait for its timer.",
+                world.config().of(node).pre_vote ? " It skips the pre-vote too." : "");
   }
   if (around.follows(sim::Command::Kind::Timeout)) return "It was forced to time out. It votes for itself.";
   return "Its election timer expired. It votes for itself.";
@@ -365,7 +372,7 @@ Told about_commit_from_votes(const sim::World& world, const sim::Event& event) {
   const raft::Event& e = event.raft;
   const sim::Event* by = Around(world, event).cause();
   const std::string source = by != nullptr && by->kind == sim::Event::Kind::Delivered
-                                 ? message_text(world, e.peer, e.node, by->message_type, by->message_reject)
+                                 ? message_text(world, *by)
                                  : world.name(e.peer);
   return {
       text(world.name(e.node), " learns from ", source, " that entry ", e.entry.index, " is committed."),
@@ -513,6 +520,7 @@ std::string why_not_handed_over(const sim::World& world, const Around& around) {
   if (after != nullptr && after->kind == RaftKind::TransferStarted)
     return text("It transfers leadership to ", world.name(after->peer), " instead.");
   if (around.anywhere(RaftKind::ConfigurationChanged)) return "That server is no longer a voter.";
+  if (around.follows(sim::Command::Kind::AbortTransfer)) return kTransferAbortedByHand;
   return "The transfer did not complete within an election timeout.";
 }
 
@@ -561,9 +569,11 @@ Line about_higher_term(const sim::World& world, const Around& around, const raft
       text("It was in term ", e.term, ", and a rejection carries the current term of its sender.")};
 }
 
-Told about_lost_quorum(const sim::World& world, const raft::Event& e) {
+Told about_lost_quorum(const sim::World& world, const sim::Event& event) {
+  const raft::Event& e = event.raft;
   const char* why =
-      world.config().of(e.node).check_quorum
+      Around(world, event).follows(sim::Command::Kind::CheckQuorum) ? kNoQuorumSinceCheck
+      : world.config().of(e.node).check_quorum
           ? "It has not heard from a majority for an election timeout (CheckQuorum)."
           : "It is no longer a voter, and has not heard from a majority for an election timeout.";
   return {text(world.name(e.node), " steps down as leader of term ", e.term, "."), why};
@@ -648,7 +658,7 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
     case RaftKind::VoteRefused:
       return refused_vote(world, memory, event);
     case RaftKind::QuorumLost:
-      return about_lost_quorum(world, e);
+      return about_lost_quorum(world, event);
     case RaftKind::LeaderLeaves:
       return about_leaving(world, e);
     case RaftKind::LeaderLeft:

@@ -40,8 +40,10 @@ Line about_missing_majority(const sim::World& world) {
       configuration.voters_outgoing.empty() && 2 * up <= voters.size()
           ? text("Only ", up, " of ", voters.size(), " voters ", up == 1 ? "is" : "are", " running. ")
           : "";
-  return Told{"No server can reach a majority.",
-              count + "Until one does, no new election can be won, and no new entry can commit."};
+  return Told{
+      "No server can reach a majority.",
+      count +
+          "Until a server reaches a majority, no new election can be won, and no new entry can commit."};
 }
 
 bool has_newer_log(const raft::RawNode& voter, const raft::RawNode& candidate) {
