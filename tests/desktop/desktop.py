@@ -226,7 +226,7 @@ def test_responds_while_a_long_link_opens(open_window, programs, tmp_path):
     def opening():
         return desktop.until("its progress", lambda s: "opening.progress" in s["regions"])
 
-    too_long = busy_link(programs, tmp_path, 600)
+    too_long = Path(__file__).parents[1] / "support/too_long_link.txt"  # 600 busy seconds, which `share` refuses
     desktop = open_window(too_long.read_text().strip())
     opening()
     # All these events are simulated first, a few in each picture.

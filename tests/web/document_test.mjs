@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { scratch } from './published.mjs';
 import { paste } from './steps.mjs';
@@ -124,7 +124,9 @@ const whileOpening = (lab, link, meanwhile) => lab.page.evaluate(`new Promise((r
 })`);
 
 test('the page responds while a long link opens, and Back ends that', async ({ open }) => {
-  const [long, tooLong] = [busyLink(10), busyLink(600)];
+  const long = busyLink(10);
+  // 600 such seconds, which `share` refuses.
+  const tooLong = readFileSync(new URL('../support/too_long_link.txt', import.meta.url), 'utf8').trim();
   const lab = await open('?scenario=split_brain&paused');
   assert.equal(await whileOpening(lab, tooLong, () => history.back()), 'split_brain');
   await lab.until('the stage is back', ({ regions }) => !regions['opening.progress']);
