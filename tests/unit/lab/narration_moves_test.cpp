@@ -16,7 +16,7 @@
 namespace raftarium::lab {
 namespace {
 
-using MoveKind = sim::Command::Kind;
+using HandKind = sim::Command::Kind;
 
 std::string action(const std::string& kind, const std::string& fields = "") {
   return base::text(R"({"at": "0ms", "do": ")", kind, '"', fields.empty() ? "" : ", ", fields, "},");
@@ -172,21 +172,21 @@ TEST_CASE("two operations take turns by hand") {
 }
 
 sim::Command any_move(const sim::World& world, base::Prng& prng) {
-  constexpr std::array kOnServers{MoveKind::Timeout,   MoveKind::Timeout, MoveKind::Heartbeat,
-                                  MoveKind::Heartbeat, MoveKind::Crash,   MoveKind::CheckQuorum,
-                                  MoveKind::Restart,   MoveKind::Restart};
+  constexpr std::array kOnServers{HandKind::Timeout,   HandKind::Timeout, HandKind::Heartbeat,
+                                  HandKind::Heartbeat, HandKind::Crash,   HandKind::CheckQuorum,
+                                  HandKind::Restart,   HandKind::Restart};
   const auto below = [&](std::size_t count) { return prng.below(static_cast<std::uint32_t>(count)); };
   const std::uint32_t choice = below(20);
   if (choice < 15 && !world.flights().empty()) {
     const std::uint64_t id = std::next(world.flights().begin(), below(world.flights().size()))->first;
-    const MoveKind kind = choice == 0   ? MoveKind::Drop
-                          : choice == 1 ? MoveKind::Duplicate
-                                        : MoveKind::Deliver;
-    return {.kind = kind, .message = id, .at_once = kind == MoveKind::Deliver};
+    const HandKind kind = choice == 0   ? HandKind::Drop
+                          : choice == 1 ? HandKind::Duplicate
+                                        : HandKind::Deliver;
+    return {.kind = kind, .message = id, .at_once = kind == HandKind::Deliver};
   }
   if (!world.client_messages().empty() && !world.client_messages().back().is_reply)
-    return {.kind = MoveKind::Deliver, .request = world.client_messages().back().request};
-  if (choice >= 18) return {.kind = MoveKind::Put, .node = world.leader(), .key = "x", .value = "1"};
+    return {.kind = HandKind::Deliver, .request = world.client_messages().back().request};
+  if (choice >= 18) return {.kind = HandKind::Put, .node = world.leader(), .key = "x", .value = "1"};
   return {.kind = kOnServers.at(below(kOnServers.size())),
           .node = raft::NodeId(1 + below(world.members().size()))};
 }
