@@ -102,6 +102,9 @@ test('a counterexample survives a reload with both runs', async ({ open }) => {
   assert.equal((await lab.view()).notice, '');
 });
 
+// What busyLink(600) would be, which `share` refuses.
+const tooLong = readFileSync(new URL('../support/too_long_link.txt', import.meta.url), 'utf8').trim();
+
 // The link to a document whose only branch has many events in each second.
 function busyLink(seconds) {
   const file = join(scratch(), 'busy.json');
@@ -125,8 +128,6 @@ const whileOpening = (lab, link, meanwhile) => lab.page.evaluate(`new Promise((r
 
 test('the page responds while a long link opens, and Back ends that', async ({ open }) => {
   const long = busyLink(10);
-  // 600 such seconds, which `share` refuses.
-  const tooLong = readFileSync(new URL('../support/too_long_link.txt', import.meta.url), 'utf8').trim();
   const lab = await open('?scenario=split_brain&paused');
   assert.equal(await whileOpening(lab, tooLong, () => history.back()), 'split_brain');
   await lab.until('the stage is back', ({ regions }) => !regions['opening.progress']);
@@ -174,7 +175,7 @@ test('the page responds while a link leads to a late step of a long lesson or ch
 });
 
 test('a link that replaces another while the page is loading is the one that opens', async ({ open }) => {
-  const [short, tooLong] = [busyLink(1), busyLink(600)];
+  const short = busyLink(1);
   const lab = await open('?scenario=split_brain&paused');
   await lab.page.goto(lab.origin + tooLong);
   await lab.page.waitForFunction(() => performance.getEntriesByName('raftarium:ready').length > 0);
