@@ -4,7 +4,7 @@
 set(quick_suites style unit transcripts scenarios kill)
 set(default_suites visit)
 set(full_suites lint launcher tidy-new tools systems hunt check desktop cluster incidents golden consumer wasm web)
-set(long_suites safety bugs etcd o3 asan fuzz asan-unit tsan windows wine macos fresh)
+set(long_suites safety bugs etcd o3 asan fuzz asan-unit tsan windows wine wayland macos fresh)
 set(named_suites debug tidy)
 # `./raftarium test` builds and runs these first, because they need only the command line.
 set(early_suites style transcripts scenarios kill)
@@ -61,6 +61,7 @@ suite(etcd      PYTEST measure/etcd_test.py  TARGETS cli ALONE ENV RAFTARIUM_LON
 suite(macos     PYTEST systems/macos_test.py)
 suite(fresh     PYTEST fresh                 NEEDS debootstrap micromamba Xvfb npm ALONE ARGS -s)
 suite(golden    PYTEST desktop/golden.py     TARGETS desktop)
+suite(wayland   PYTEST desktop/wayland.py    NEEDS micromamba TARGETS desktop)
 suite(cluster   PYTEST cluster/disks_test.py TARGETS ${cluster} ALONE)
 suite(cluster   PYTEST cluster               TARGETS ${cluster})
 suite(scenarios PYTEST scenarios released    TARGETS cli)

@@ -65,6 +65,7 @@ run_suites() {
   done
   if [[ " ${suites[*]} " == *" visit "* ]]; then packages+=" $packages_visit"; fi
   if [[ " ${suites[*]} " == *" wine "* ]]; then packages+=" $packages_wine"; fi
+  if [[ " ${suites[*]} " == *" wayland "* ]]; then packages+=" weston"; fi
   if [[ " ${suites[*]} " == *" fresh "* ]]; then packages+=" $packages_fresh"; fi
   # shellcheck disable=SC2086
   need $packages_native $packages

@@ -230,7 +230,8 @@ def test_responds_while_a_long_link_opens(open_window, programs, tmp_path):
     desktop = open_window(too_long.read_text().strip())
     opening()
     # All these events are simulated first, a few in each picture.
-    desktop.until("the refusal", lambda s: "at most 2,000,000 events" in s["view"]["notice"], seconds=180)
+    patience = 1800 if "TSAN_OPTIONS" in os.environ else 180  # that sanitizer is more than ten times slower
+    desktop.until("the refusal", lambda s: "at most 2,000,000 events" in s["view"]["notice"], seconds=patience)
     desktop.drop(too_long, "gallery.field")
     opening()
     desktop.picture("desktop_opening")

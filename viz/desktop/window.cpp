@@ -162,8 +162,15 @@ void Window::toggle_full_screen() {
   if (const std::optional<Placement> last = std::exchange(windowed_, std::nullopt)) {
     if (glfwGetWindowMonitor(handle_) == nullptr) {
       glfwSetWindowAttrib(handle_, GLFW_DECORATED, GLFW_TRUE);
-      if (!last->is_maximized) glfwRestoreWindow(handle_);
-      return;
+      if (last->is_maximized) return;
+      glfwRestoreWindow(handle_);
+      // Weston leaves the size to the window, which may change it only once it is no longer maximized.
+      return jobs_.push_back([this, size = last->size] {
+        if (windowed_) return false;
+        if (glfwGetWindowAttrib(handle_, GLFW_MAXIMIZED) == GLFW_TRUE) return true;
+        glfwSetWindowSize(handle_, size.width, size.height);
+        return false;
+      });
     }
     return if_supported([&] {
       glfwSetWindowMonitor(handle_, nullptr, last->position.x, last->position.y, last->size.width,
