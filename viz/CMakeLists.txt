@@ -12,7 +12,7 @@ raftarium_module(
     drawing/column.cpp drawing/draw.cpp drawing/geometry.cpp drawing/icons.cpp drawing/layout.cpp
     drawing/line_breaks.cpp drawing/listing.cpp drawing/mentions.cpp drawing/prose.cpp drawing/shortened.cpp
     drawing/style.cpp drawing/system_font.cpp drawing/theme.cpp drawing/ui.cpp drawing/words.cpp
-    frame/causality.cpp frame/conflicts.cpp frame/disk_view.cpp frame/entry_words.cpp
+    frame/action_labels.cpp frame/causality.cpp frame/conflicts.cpp frame/disk_view.cpp frame/entry_words.cpp
     frame/find.cpp frame/frame.cpp frame/frame_json.cpp frame/health.cpp frame/linearization.cpp frame/lit_rules.cpp
     frame/log_past.cpp frame/mechanisms.cpp frame/message_words.cpp frame/metrics.cpp frame/next.cpp frame/origin.cpp
     frame/progress.cpp frame/quorum.cpp frame/step_weight.cpp frame/stored_log.cpp frame/summary.cpp frame/veil.cpp
@@ -33,6 +33,8 @@ raftarium_module(
     stage/rows.cpp stage/shapes.cpp stage/site_layout.cpp stage/sites.cpp stage/stage.cpp stage/tally.cpp
     stage/disks.cpp stage/words.cpp stage/outlook.cpp stage/waiting.cpp stage/waiting_places.cpp
     stage/figures.cpp stage/roles.cpp
+    stage/sequence/arrows.cpp stage/sequence/causes.cpp stage/sequence/lines.cpp stage/sequence/round_trips.cpp
+    stage/sequence/sequence.cpp
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/suggestions.cpp
     panels/bars/topbar.cpp panels/bars/transport.cpp
     panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp
@@ -42,9 +44,8 @@ raftarium_module(
     panels/dialogs/details.cpp
     panels/dialogs/fields.cpp panels/dialogs/file_prompt.cpp panels/dialogs/form.cpp panels/dialogs/help.cpp
     panels/dialogs/manual_links.cpp panels/dialogs/menu.cpp panels/dialogs/palette.cpp panels/dialogs/report.cpp
-    panels/dock/clients.cpp panels/dock/disk.cpp panels/dock/dock.cpp panels/dock/metrics.cpp panels/dock/spacetime.cpp
-    panels/dock/spacetime_arrows.cpp panels/dock/spacetime_causes.cpp panels/dock/spacetime_lines.cpp
-    panels/dock/stores.cpp
+    panels/dock/clients.cpp panels/dock/disk.cpp panels/dock/dock.cpp panels/dock/metrics.cpp panels/dock/stores.cpp
+    panels/moves/move_menu.cpp panels/moves/move_rows.cpp panels/moves/moves_panel.cpp
     panels/gallery/assignment.cpp panels/gallery/course.cpp panels/gallery/gallery.cpp panels/gallery/gallery_tiles.cpp
     panels/gallery/making_set.cpp panels/gallery/submission.cpp
     panels/inspector/inspector.cpp panels/inspector/link_sheet.cpp panels/inspector/member_sheet.cpp
@@ -55,9 +56,9 @@ raftarium_module(
     panels/settings/settings_bar.cpp panels/settings/settings_controls.cpp panels/settings/settings_sheet.cpp
     panels/settings/settings_sites.cpp
     panels/story/properties.cpp panels/story/story.cpp
-    panels/timeline/branches.cpp panels/timeline/script_editor.cpp panels/timeline/timeline.cpp
-    panels/timeline/timeline_actions.cpp panels/timeline/timeline_branches.cpp panels/timeline/timeline_labels.cpp
-    panels/timeline/timeline_leaders.cpp panels/timeline/timeline_moves.cpp
+    panels/timeline/branches.cpp panels/timeline/timeline.cpp
+    panels/timeline/timeline_actions.cpp panels/timeline/timeline_branches.cpp
+    panels/timeline/timeline_leaders.cpp panels/timeline/timeline_scale.cpp
     screen/cluster_screen.cpp screen/full_screen_view.cpp screen/panel_set.cpp screen/pointing.cpp
     screen/run_preview.cpp screen/side_by_side.cpp screen/timeline_source.cpp
     experiment/answer_panel.cpp experiment/chart_panel.cpp experiment/experiment_popups.cpp

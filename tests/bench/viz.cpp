@@ -29,7 +29,7 @@ using namespace raftarium;  // NOLINT(google-build-using-namespace)
 namespace {
 
 constexpr std::int64_t kLatencyUs = 20'000;
-constexpr std::array kTabs = {"logs", "space_time", "disk", "clients", "metrics"};
+constexpr std::array kTabs = {"logs", "disk", "clients", "metrics", "sequence"};
 #ifdef __EMSCRIPTEN__
 constexpr bool kWasm = true;
 #else
@@ -210,7 +210,7 @@ void measure_load(const Load& load, bench::Goal goal, bench::Report& report, int
     for (int i = 0; i < 10; ++i) draw(app);
     for (const char* tab : kTabs) {
       if (!wanted(tab)) continue;
-      click(app, std::string("tab.") + tab);
+      click(app, std::string(std::string_view(tab) == "sequence" ? "stage." : "tab.") + tab);
       const std::string picture = what + tab;
       report.compare({picture, "ms", goal}, [&] { return moving_ms(app, load.end_us()); },
                      {earlier_commit()});
@@ -347,6 +347,41 @@ void measure_long_document(bench::Report& report) {
               static_cast<double>(bytes) / 1024 / kBranches});
 }
 
+// The processor time of one more move, and of a frame, after this many moves. The list of moves is open.
+std::pair<double, double> cost_after_moves(std::size_t moves) {
+  constexpr int kRepeats = 8;
+  const Context context;
+  viz::App app(host_with_all_controls());
+  lab::Timeline run(classroom::built_in_scenario("first_election").value());
+  run.run_until(2'000'000);
+  const sim::Command heartbeat{.kind = sim::Command::Kind::Heartbeat, .node = run.world().leader()};
+  while (run.journal().size() < moves - 2 * kRepeats) {
+    const auto& flights = run.world().flights();
+    sim::Command next = heartbeat;
+    if (!flights.empty())
+      next = {.kind = sim::Command::Kind::Deliver, .message = flights.begin()->first, .at_once = true};
+    CHECK(run.act(next).ok(), "a move was refused");
+  }
+  app.workbench().put({std::move(run), "moves"});
+  app.set_playing(false);
+  for (int i = 0; i < 3; ++i) draw(app);
+  double move_ms = 0;
+  for (int i = 0; i < kRepeats; ++i) move_ms += gesture_ms(app, [&] { app.act(heartbeat); });
+  CHECK(app.workbench().timeline().journal().size() == moves - kRepeats, app.notice());
+  return {move_ms / kRepeats, ms_of([&] { for (int i = 0; i < 100; ++i) draw(app); }) / 100};
+}
+
+void measure_moves(bench::Report& report) {
+  const std::string what = "moves by hand: ";
+  if (!report.wants(what)) return;
+  const auto few = cost_after_moves(100);
+  const auto many = cost_after_moves(10'000);
+  report.add({what + "a move after 100", "ms", bench::at_most(100), few.first});
+  report.add({what + "a move after 10,000", "ms", bench::at_most(100), many.first});
+  report.add({what + "a move after 10,000, against 100", "times", bench::at_most(2), many.first / few.first});
+  report.add({what + "a frame after 10,000, against 100", "times", bench::at_most(2), many.second / few.second});
+}
+
 void measure_board(bench::Report& report) {
   const std::string metric = "a move on the open board after 1,600 moves";
   if (!report.wants(metric)) return;
@@ -457,6 +492,7 @@ int main(int argc, char** argv) {
   for (const char* name : {"split_brain", "nemesis", "fifty_clients"}) measure_change(name, report);
   measure_comparison(report);
   measure_long_document(report);
+  measure_moves(report);
   measure_board(report);
   measure_search(report, options->repeats);
   return report.finish();

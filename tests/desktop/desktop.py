@@ -10,7 +10,7 @@ import subprocess
 import time
 from pathlib import Path
 
-from driver import leader_of, member_of, pause, scenario
+from driver import PATIENCE_S, leader_of, member_of, pause, scenario
 
 # --- a first session: pointer and keys, while time runs ---------------------------------------------------------
 
@@ -230,8 +230,7 @@ def test_responds_while_a_long_link_opens(open_window, programs, tmp_path):
     desktop = open_window(too_long.read_text().strip())
     opening()
     # All these events are simulated first, a few in each picture.
-    patience = 1800 if "TSAN_OPTIONS" in os.environ else 180  # that sanitizer is more than ten times slower
-    desktop.until("the refusal", lambda s: "at most 2,000,000 events" in s["view"]["notice"], seconds=patience)
+    desktop.until("the refusal", lambda s: "at most 2,000,000 events" in s["view"]["notice"], seconds=6 * PATIENCE_S)
     desktop.drop(too_long, "gallery.field")
     opening()
     desktop.picture("desktop_opening")

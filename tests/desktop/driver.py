@@ -19,7 +19,8 @@ ROOT = Path(__file__).resolve().parents[2]
 NEEDED = {"Xvfb": "xvfb", "xdotool": "xdotool"}
 DOUBLE_CLICK_S = 0.5
 SAME_PLACE = 10  # pixels between the clicks of a double click
-PATIENCE_S = 30  # for one condition; software rendering on a busy machine makes few pictures a second
+# For one condition. Software rendering on a busy machine makes few pictures a second, and ThreadSanitizer far fewer.
+PATIENCE_S = 300 if "TSAN_OPTIONS" in os.environ else 30
 
 
 class Failed(Exception):

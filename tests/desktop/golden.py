@@ -31,17 +31,18 @@ FUZZ = "12%"
 # ...and a picture only if more than this share of its pixels do. A single button is more than that.
 SHARE = 0.0005
 
-# Scenario, virtual second, tab on a wide window, tab on a narrow one. None: only the main controls are shown.
+# Scenario, virtual second, tab on a wide window, tab on a narrow one; or the sequence diagram.
+# None: only the main controls are shown.
 MOMENTS = [
     ("first_election", 0.33, None, None),
-    ("split_brain", 2.8, "space_time", "logs"),
-    ("leader_crash", 2.0, "logs", "space_time"),
+    ("split_brain", 2.8, "sequence", "logs"),
+    ("leader_crash", 2.0, "logs", "sequence"),
     ("split_vote", 0.06, None, None),
     ("snapshot_catch_up", 3.0, "clients", "logs"),
     ("slow_disk", 2.0, "disk", "disk"),
     ("fifty_clients", 2.0, "metrics", "metrics"),
     ("lying_sync", 6.0, "logs", "clients"),
-    ("partial_partition", 2.0, "space_time", "member"),
+    ("partial_partition", 2.0, "sequence", "member"),
     ("figure_8_overwritten", 2.0, "logs", "story"),
 ]
 
@@ -68,7 +69,11 @@ def shots(open_window, moment, size):
     tab = wide_tab if size == WIDE else narrow_tab
     desktop = open_window(scenario(name), "--at", str(at_s), "--paused", "--still", size=size, all_controls=bool(tab))
     desktop.until("the scenario", lambda s: s["frame"])
-    if tab:
+    if tab == "sequence":
+        for arrangement in ["sequence"] if size == WIDE else ["rows", "sequence"]:
+            desktop.click(f"stage.{arrangement}")
+        desktop.until("the diagram", lambda s: s["view"]["stage"] == "sequence")
+    elif tab:
         desktop.click(f"tab.{tab}")
         desktop.until(f"the tab {tab}", lambda s: s["view"]["tab"] == tab)
     desktop.xdotool("mousemove", 2, 2)

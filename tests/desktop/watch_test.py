@@ -25,9 +25,9 @@ def test_a_recording_opens_at_its_violation_and_rejects_actions(open_window):
     desktop.picture("desktop_recording")
     desktop.click("safety")
     desktop.until("the violation", lambda s: "properties.words" in s["regions"])
-    desktop.click("tab.space_time")
+    desktop.click("stage.sequence")
     # The diagram is taller than the logs, so the servers move.
-    desktop.until("the diagram", lambda s: "space_time" in s["regions"])
+    desktop.until("the diagram", lambda s: "sequence" in s["regions"])
     desktop.settled()
     desktop.click("member.3")
     desktop.picture("desktop_recording_server")

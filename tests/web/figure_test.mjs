@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { drawn, figureOf, inspect, until } from './figures.mjs';
 import { host } from './hosts.mjs';
 import { scratch } from './published.mjs';
-import { cli, suite } from './suite.mjs';
+import { cli, picturePath, suite } from './suite.mjs';
 
 const test = suite('figure');
 
@@ -103,6 +103,44 @@ test('shows two runs, and lets its reader change a named setting', async (tools)
   assert.match(JSON.stringify(refused), /settings: unknown setting/);
 });
 
+// The fragment of a link to four moves at time 0, of which the first is the setup, with a note after the second.
+function movesByHand() {
+  const at = { at: '0s' };
+  const deliver = (from, to, type) => ({ ...at, do: 'deliver', from, to, type, at_once: true });
+  const after = (actions) => ({ ...at, follows: { event: 'start', actions } });
+  const file = join(scratch(), 'by_hand.json');
+  writeFileSync(file, JSON.stringify({ raftarium: 8, title: 'One <b>vote</b> is enough', duration: '3s',
+    cluster: { members: 3, dialect: 'paper' },
+    actions: [{ ...at, do: 'crash', node: 'S3' }, { ...at, do: 'timeout', node: 'S1' },
+      deliver('S1', 'S2', 'MsgVote'), deliver('S2', 'S1', 'MsgVoteResp')],
+    start: after(1), moments: [{ ...after(3), say: 'Will <i>S1</i> win?' }],
+    recording: { at: '0s', events: 4, digest: '0'.repeat(16) } }));
+  return /#s=\S+/.exec(execFileSync(cli, ['share', file], { encoding: 'utf8', stdio: 'pipe' }))[0];
+}
+
+test('a replay of moves by hand stops at its note, on a page of another origin', async (tools) => {
+  const site = await host(tools.folder, (path, response) => {
+    response.writeHead(200, { 'Content-Type': 'text/html' }).end(`<link rel="icon" href="data:,">
+      <iframe src="${tools.origin}?embed=1&replay${movesByHand()}" width="640" height="480"></iframe>`);
+    return true;
+  });
+  tools.t.after(site.stop);
+  const page = await (await tools.context({}, `http://${new URL(site.url).hostname}:`)).context.newPage();
+  await page.goto(site.url);
+  const [frame] = page.mainFrame().childFrames();
+  await drawn(frame);
+  assert.notEqual(new URL(frame.url()).origin, new URL(page.url()).origin);
+  assert.equal(await frame.locator('.title').textContent(), 'One <b>vote</b> is enough');
+  assert.equal(await frame.getByRole('slider').getAttribute('aria-valuetext'), 'move 0 of 3');
+  await frame.getByRole('button', { name: 'Play', exact: true }).click();
+  await until(frame, 'it stops at the note', ({ state }) => !state.playing && state.move === 2);
+  assert.equal(await frame.locator('.note').textContent(), 'Will <i>S1</i> win?');
+  await page.screenshot({ path: picturePath('figure_note.png') });
+  await frame.getByRole('button', { name: 'Play', exact: true }).click();
+  await until(frame, 'it ends', ({ state }) => !state.playing && state.move === 3);
+  assert.match(await frame.locator('.story').textContent(), /S1 wins/);
+});
+
 test("each parameter in the manual's table has its effect", async (tools) => {
   const manual = readFileSync(new URL('../../assets/docs/authors/figures.md', import.meta.url), 'utf8');
   const table = /^## URL parameters[^]*?^## /m.exec(manual)[0].match(/^\| `.*?\|/gm);
@@ -132,6 +170,7 @@ test("each parameter in the manual's table has its effect", async (tools) => {
     moment: ['=2', ({ moment, time_us: timeUs }) => Boolean(moment) && timeUs > usual.time_us],
     from: ['=1s&t=2s', ({ from_us: fromUs }) => fromUs === 1e6],
     until: ['=1.5s', ({ until_us: untilUs }) => untilUs === 1.5e6],
+    event: [`=2&t=0${movesByHand()}`, ({ move, moves }) => move === 1 && moves === 3],
     replay: [`&from=200ms${recording}`, ({ time_us: timeUs, until_us: untilUs }) => timeUs === 2e5 && untilUs === 1e6],
     speed: ['=0.001', isSlow],
     stage: ['=rows', ({ regions }) => regions['member.1'][0] === regions['member.2'][0]],

@@ -5,8 +5,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
+#include <vector>
 
 #include "classroom/catalog/course.h"
 #include "lab/timeline/timeline.h"
@@ -50,8 +52,9 @@ struct ToStart {};
 struct ToEnd {};  // of what this branch has simulated
 struct SeekEvent { std::uint64_t event; };
 struct SeekTime { std::int64_t time_us; };
+struct Seek { lab::Position position; };
 struct SeekOrigin { ServerValue value; };
-using Move = std::variant<Step, NextMessage, ToMark, ToStart, ToEnd, SeekEvent, SeekTime, SeekOrigin>;
+using Move = std::variant<Step, NextMessage, ToMark, ToStart, ToEnd, SeekEvent, SeekTime, Seek, SeekOrigin>;
 
 struct TogglePlay {};
 struct SetSpeed { int speed; };  // index in kSpeeds, or kAutoSpeed
@@ -89,18 +92,25 @@ struct ReadChapter {};  // in the browser
 struct TakeOver {};     // leaves the player, whose steps no longer describe the run
 using AnswerCommand = std::variant<ExplainLine, WatchAnswer, OpenLaboratory, ReadChapter, TakeOver>;
 
-struct ListScript {};
+struct ListMoves {};
 struct EditAction { std::size_t index; };  // in Frame::actions
 struct MoveAction { std::size_t index; sim::TimeUs time_us; };
+struct DeleteActions { std::vector<std::size_t> actions{}; bool then_inserts = false; };  // in MoveList::order
+struct InsertBefore { std::size_t action; };     // the same; the user's next moves go there
+struct ReverseDelivery { std::size_t action; };  // the same; a drop becomes a delivery, or the other way round
 struct EditMoment { std::size_t index; };  // in the scenario's moments
-struct AddMoment {};
+struct AddNote {};
+struct WriteNote { std::optional<std::size_t> moment; std::string text; };  // nullopt: a new one; no text deletes it
+struct ToggleStart {};  // at this position
+struct Rename { std::string title; };
 struct EditHeading {};
 struct ApplyEdit {};     // of the open form
 struct DeleteEdited {};  // the action or moment of that form
 struct AddToAssignment {};
 struct SaveScenario {};
-using ScriptCommand = std::variant<ListScript, EditAction, MoveAction, EditMoment, AddMoment, EditHeading, ApplyEdit,
-                                   DeleteEdited, AddToAssignment, SaveScenario>;
+using ScriptCommand =
+    std::variant<ListMoves, EditAction, MoveAction, DeleteActions, InsertBefore, ReverseDelivery, EditMoment, AddNote,
+                 WriteNote, ToggleStart, Rename, EditHeading, ApplyEdit, DeleteEdited, AddToAssignment, SaveScenario>;
 
 struct ShowView { View view; };
 struct SetQuestion { std::shared_ptr<const measure::Experiment> question; };  // null: the usual one
@@ -140,7 +150,7 @@ struct WriteAnswer { std::string text; };
 struct GoToStep { std::size_t index; };
 using CardCommand = std::variant<CardButton, ChooseAnswer, WriteAnswer, GoToStep>;
 
-enum class ByHand : std::uint8_t { DeliverNext, DeliverAll, DropAll };  // with the messages that wait
+enum class ByHand : std::uint8_t { DeliverNext, OneRound, DeliverAll, DropAll };  // with the messages that wait
 struct Undo {};
 struct Redo {};
 // That the scenario or the lesson comments on. `skips`: to the answer before or after this one.

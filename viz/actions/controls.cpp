@@ -23,8 +23,11 @@ std::vector<Control> make_controls() {
       Control{"put", "Write a value", "Write", text::kClient, "P", "", Act::Put},
       Control{"heal_all", "Heal all links", "Heal all", text::kHealAll, "H", "", Act::HealAll},
 
-      Control{"deliver_next", "Deliver the next message", "Deliver the next",
+      Control{"deliver_next", "Deliver the next message", "Deliver next",
               "The oldest message arrives, and no time passes.", "Shift + M", "", cmd::ByHand::DeliverNext},
+      Control{"deliver_round", "Deliver one round of messages", "One round",
+              "Delivers what waits now, and nothing that this causes.", "Shift + R", "",
+              cmd::ByHand::OneRound},
       Control{"deliver_all", "Deliver all messages", "Deliver all",
               "Delivers one message after the other, until the cluster is quiet.", "Shift + A", "",
               cmd::ByHand::DeliverAll},
@@ -85,11 +88,14 @@ std::vector<Control> make_controls() {
               Needs::Nothing},
       Control{"speeds", "Change the speed and automatic pauses", "", text::kSpeed, "", "", Opens{"speed"}},
 
-      Control{"edit.list", "Edit the scenario: move, change or delete its actions and moments",
-              "Edit scenario …", "List the actions and moments, to change or delete them.", "", "",
-              cmd::ListScript{}, Needs::Editing},
-      Control{"edit.moment", "Give this moment a name and a text", "Name this moment …",
-              "Playback will pause here and show your text.", "", "", cmd::AddMoment{}, Needs::Editing},
+      Control{"edit.list", "Show the list of moves: edit the scenario, change or delete its actions",
+              "List of moves", "What was done, and what came of it.", "Shift + L", "", cmd::ListMoves{},
+              Needs::Editing},
+      Control{"edit.moment", "Add a note to this moment", "Add a note",
+              "A replay stops here, and shows your text.", "Shift + W", "", cmd::AddNote{}, Needs::Editing},
+      Control{"edit.start", "Start the replay here, and hide the setup", "Start here",
+              "A replay begins here. Earlier moves become its setup.", "", "", cmd::ToggleStart{},
+              Needs::Editing},
       Control{"edit.heading", "Edit the scenario's title and description", "Title, description …", "", "",
               "", cmd::EditHeading{}, Needs::Editing},
       Control{"edit.save", "Save as a scenario file", "Save scenario",
@@ -129,8 +135,8 @@ std::vector<Control> make_controls() {
       Control{"settings", "Show all settings", "All settings …", "Every setting, presets and bug switches.",
               ",", "", Opens{"settings"}, Needs::AllSettings},
       Control{"new_cluster", "Start a new cluster", "New cluster",
-              "Five servers with the default settings.", "", "", cmd::OpenScenario{kNewClusterName},
-              Needs::Nothing},
+              "Five fresh servers. Settings that you have changed on a new cluster stay.", "", "",
+              cmd::OpenScenario{kNewClusterName}, Needs::Nothing},
       Control{"watch", "Watch the cluster", "Watch", "Play the cluster, and inject faults.", "", "",
               cmd::ShowView{View::Watch}, Needs::Nothing},
       Control{"side_by_side", "Compare two runs side by side", "Compare",
@@ -164,6 +170,8 @@ std::vector<Control> make_controls() {
               Toggle{[](Selection& s) -> bool& { return s.story.names_rules; }, Tab::Story}},
       Control{"rows", "Arrange the stage as rows or as a ring", "", "", "Shift + O", "",
               Toggle{[](Selection& s) -> bool& { return s.stage.rows; }}},
+      Control{"sequence", "Show or hide the sequence diagram (space-time)", "", "", "", "",
+              Toggle{[](Selection& s) -> bool& { return s.stage.sequence; }}},
       Control{"disks_on_stage", "Show or hide the disks on the stage", "", "", "", "",
               Toggle{[](Selection& s) -> bool& { return s.stage.shows_disks; }}},
       Control{"dock", "Enlarge or shrink the panel under the stage", "", text::kDockHigh, "O", "",
@@ -301,6 +309,32 @@ void select(const Subject& subject, Selection& selection) {
   }
 }
 
+// On a paused stage, idle heartbeats are left out, and the clients' messages come first. Returns false if none waits.
+bool select_waiting(const Frame& frame, int direction, Selection& selection) {
+  if (!frame.waiting.is_shown) return false;
+  const std::vector<ClientMessageView>& clients = frame.waiting.clients;
+  std::vector<std::uint64_t> messages;
+  std::optional<std::size_t> at;
+  for (std::size_t i = 0; i < clients.size(); ++i) {
+    if (selection.request_shown && selection.request == clients[i].request) at = i;
+  }
+  for (const MessageView& view : frame.messages) {
+    if (view.waits && view.id == selection.message) at = clients.size() + messages.size();
+    if (view.waits) messages.push_back(view.id);
+  }
+  const std::optional<std::size_t> to = step_in_list(clients.size() + messages.size(), at, direction);
+  if (!to) return false;
+  if (*to >= clients.size()) {
+    selection.select_message(messages[*to - clients.size()]);
+    return true;
+  }
+  selection.select(clients[*to].server);
+  selection.select_request(clients[*to].request);
+  selection.stage.offers_for = selection.subject();
+  selection.stage.wants_client_message = true;
+  return true;
+}
+
 }  // namespace
 
 void perform(const Control& control, const Frame& frame, Selection& selection, CommandSink& commands) {
@@ -319,6 +353,7 @@ void perform(const Control& control, const Frame& frame, Selection& selection, C
     if (toggle->tab) selection.open(*toggle->tab);
   }
   if (const auto* walk = std::get_if<Walk>(&control.does)) {
+    if (walk->of == Walk::Of::Messages && select_waiting(frame, walk->direction, selection)) return;
     if (const auto next = next_subject(*walk, frame, selection)) select(*next, selection);
   }
   if (const auto* toggle = std::get_if<ToggleTab>(&control.does)) selection.toggle(toggle->tab);

@@ -25,7 +25,7 @@ struct ExportChoice {
 // The first one is in the Share menu itself, and the others in its list of files.
 inline constexpr std::array<ExportChoice, 10> kExports = {{
     {"film", "Image or video …", ""},  // Host::film
-    {"svg", "Space-time diagram (SVG)", ".svg"},
+    {"svg", "Sequence diagram (SVG)", ".svg"},
     {"markdown", "Story (Markdown)", ".md"},
     {"session", "This branch, to reopen (JSON)", ".json"},
     {"chart", "Chart (SVG)", ".svg", View::Measure},
@@ -37,11 +37,11 @@ inline constexpr std::array<ExportChoice, 10> kExports = {{
      true},  // a lab::KeptSession
 }};
 
-// Exports the current branch up to the position; for a diagram, the visible stretch of time. Returns an empty text if
-// `word` is not in kExports, or is not about one branch.
-std::string export_text(const lab::Timeline& timeline, const std::string& word, const SpaceTimeView& shown);
-// The current branch as a scenario file, with the acts after the position too. The position stays.
-std::string whole_branch(lab::Timeline& timeline);
+// Exports the current branch up to the position; for a diagram, the visible stretch of time, or all moves. Returns an
+// empty text if `word` is not in kExports, or is not about one branch.
+std::string export_text(const lab::Timeline& timeline, const std::string& word, const SequenceView& shown);
+// The current branch as a scenario file, with the acts and notes after the position too.
+std::string whole_branch(const lab::Timeline& timeline);
 // Continues the confirmation of a link or file that leaves other branches out: ". It has only ...". Otherwise empty.
 // `compared_run`: the letter of the current run in a comparison, or 0.
 std::string other_branches_note(const lab::Timeline& timeline, char compared_run);

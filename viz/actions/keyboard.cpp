@@ -90,9 +90,9 @@ void focus_keys(Ui& ui, bool cards) {
   move(ImGuiKey_LeftArrow, {-1, 0});
 }
 
-// Keys of the space-time diagram while it is shown.
-void diagram_keys(const Frame& frame, SpaceTimeView& view) {
-  const auto now_us = static_cast<double>(frame.time_us);
+// Keys of the sequence diagram while it is shown.
+void diagram_keys(SequenceView& view) {
+  const double now_us = view.present_us;
   const auto shifted = [](ImGuiKey key) { return pressed(key, true) && held_with(key, ImGuiMod_Shift); };
   if (shifted(ImGuiKey_PageUp)) view.enlarge(kDiagramZoomStep, now_us, now_us);
   if (shifted(ImGuiKey_PageDown)) view.enlarge(1 / kDiagramZoomStep, now_us, now_us);
@@ -124,8 +124,8 @@ void log_keys(const Frame& frame, Selection& selection) {
 }
 
 void view_keys(const Frame& frame, Selection& selection) {
-  if (selection.tab == Tab::SpaceTime) diagram_keys(frame, selection.space_time);
-  if (selection.tab == Tab::Logs) log_keys(frame, selection);
+  if (selection.stage.sequence) diagram_keys(selection.sequence);
+  if (selection.tab == Tab::Logs && !selection.stage.sequence) log_keys(frame, selection);
   StageView& stage = selection.stage;
   constexpr float kStep = 40;  // px
   const auto move = [&](ImGuiKey key, Vec2 way) {

@@ -45,6 +45,7 @@ std::string names_of_tabs(bool only_side) {
 }
 
 bool take_tab(std::string_view value, bool only_side, Selection& selection) {
+  if (value == kSequenceAsTab && !only_side) return selection.stage.sequence = true;
   for (const DockTab& tab : kDockTabs) {
     if (tab.name != value || (only_side && !tab.side)) continue;
     if (tab.side) selection.side = tab.tab;
@@ -112,8 +113,9 @@ std::string take(std::string_view name, std::string_view value, const Frame& fra
     return take_tab(value, side, selection) ? "" : refused("one of " + names_of_tabs(side));
   if (name == "course") selection.wanted_popup = "course";
   if (name == "stage") {
-    if (value != "ring" && value != "rows") return refused("ring or rows");
-    selection.stage.rows = value == "rows";
+    if (value != "ring" && value != "rows" && value != "sequence") return refused("ring, rows or sequence");
+    selection.stage.sequence = value == "sequence";
+    if (!selection.stage.sequence) selection.stage.rows = value == "rows";
   }
   if (name == "disks") {
     if (value != "on" && value != "off") return refused("on or off");
@@ -168,7 +170,7 @@ std::string view_in_link(const Selection& selection) {
                                                                                         : selection.tab;
   if (selection.answer != nullptr) add("answer", selection.answer->answer->id);
   if (tab != Selection().tab || selection.dock.is_open) add("tab", dock_tab(tab).name);
-  if (selection.stage.rows) add("stage", "rows");
+  if (selection.stage.rows || selection.stage.sequence) add("stage", arrangement_name(selection.stage));
   if (selection.stage.shows_disks || selection.stage.hides_disks)
     add("disks", selection.stage.shows_disks ? "on" : "off");
   if (selection.chosen) {
@@ -231,10 +233,27 @@ base::Result<ReplayLink> replay_in_link(const LinkParts& parts) {
   return ReplayLink{replay_title(parts.value("replay")), *from_us};
 }
 
-std::string moment_in_link(int version, std::int64_t time_us, bool playing, const Selection& selection) {
+const char* arrangement_name(const StageView& stage) {
+  return stage.sequence ? "sequence" : stage.rows ? "rows" : "ring";
+}
+
+base::Result<lab::Position> position_in_link(const LinkParts& parts) {
+  const auto time_us = parts.time_us();
+  if (!time_us) return time_us.error();
+  if (!parts.has("event")) return lab::Position{*time_us};
+  const std::string value = parts.value("event");
+  if (const auto event = number_in(value); event || value == "0")
+    return lab::Position{*time_us, event.value_or(0), true};
+  return base::Error{"link: event: expected a number, got \"" +
+                     base::printable(base::beginning(value, kMaxShown)) + '"'};
+}
+
+std::string moment_in_link(int version, const lab::Position& position, bool playing,
+                           const Selection& selection) {
   const std::string view = view_in_link(selection);
-  return "v=" + std::to_string(version) + "&t=" + std::to_string(time_us) + (playing ? "" : "&paused") +
-         (view.empty() ? "" : "&" + view);
+  return "v=" + std::to_string(version) + "&t=" + std::to_string(position.time_us) +
+         (position.is_at_event && !playing ? "&event=" + std::to_string(position.event) : "") +
+         (playing ? "" : "&paused") + (view.empty() ? "" : "&" + view);
 }
 
 base::Status look_as_linked(std::string_view query, const Frame& frame, Selection& selection) {

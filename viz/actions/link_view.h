@@ -14,19 +14,23 @@
 
 namespace raftarium::viz {
 
+using lab::is_any_link;
+using lab::LinkParts;
+using lab::parts_of_link;
+
 std::string view_in_link(const Selection& selection);
-// The same after the scenario version and the time: "v=8&t=1200000&paused&tab=disk".
-std::string moment_in_link(int version, std::int64_t time_us, bool playing, const Selection& selection);
+// The same after the scenario version and the position: "v=8&t=1200000&paused&tab=disk".
+std::string moment_in_link(int version, const lab::Position& position, bool playing,
+                           const Selection& selection);
+// Reads "t" and "event".
+base::Result<lab::Position> position_in_link(const LinkParts& parts);
+const char* arrangement_name(const StageView& stage);  // "ring"
 
 // Applies the parts that describe the view, and ignores others. Invalid values change nothing; the error names them.
 base::Status look_as_linked(std::string_view query, const Frame& frame, Selection& selection);
 
 // The same query without the selected server, link, message, request or entry, and without their inspector.
 std::string without_selection(std::string_view query);
-
-using lab::is_any_link;
-using lab::LinkParts;
-using lab::parts_of_link;
 
 // The parts that make the link of a run a replay: "replay=Crash+S1&from=1200000". It ends where the run was shared.
 struct ReplayLink {

@@ -67,10 +67,17 @@ std::optional<ReplayedMove> next_replayed_move(const lab::Timeline& timeline, st
 }
 
 bool is_at_move(const lab::Timeline& timeline) {
-  const auto marks = timeline.action_marks();
-  return std::ranges::any_of(*marks, [&](const lab::ActionMark& mark) {
-    return mark.time_us == timeline.now_us() && sim::is_move(mark.action.command);
-  });
+  return std::ranges::binary_search(timeline.moves()->columns, timeline.now_us(), {},
+                                    &lab::MoveList::Column::time_us);
+}
+
+void seek_start_of_replay(lab::Timeline& timeline, std::int64_t from_us, const lab::Position& end) {
+  if (const std::optional<lab::NamedMoment>& start = timeline.scenario().start;
+      start && start->at_us <= end.time_us) {
+    timeline.seek_moment({0, start->at_us, 0, start->follows});
+    if (timeline.event_count() <= end.event) return;
+  }
+  timeline.seek({from_us, from_us == 0 ? 0 : raft::kNoLimit});
 }
 
 double seconds_to_show(const ReplayedMove& move, const ReplayedMove& before) {

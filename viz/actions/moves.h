@@ -23,6 +23,8 @@ std::optional<ReplayedMove> next_replayed_move(const lab::Timeline& timeline, st
 bool has_moves(const lab::Timeline& timeline, std::int64_t from_us, std::int64_t to_us);
 // Whether a move was made at the present instant. A picture of it needs the messages that wait.
 bool is_at_move(const lab::Timeline& timeline);
+// Goes to where a replay that ends at `end` begins: the scenario's start, or else this time, before its moves.
+void seek_start_of_replay(lab::Timeline& timeline, std::int64_t from_us, const lab::Position& end);
 // The rest of a broadcast goes quicker than its first message.
 double seconds_to_show(const ReplayedMove& move, const ReplayedMove& before);
 
@@ -40,6 +42,8 @@ class Deliveries {
   int made() const { return made_; }
   // Returns true if it is time for another move, and counts that.
   bool is_due(double real_s);
+  // The last move has brought something that the user should see.
+  void linger() { wait_s_ = 1.2; }
 
  private:
   bool is_running_ = false;

@@ -274,7 +274,7 @@ std::vector<Offer> link_offers(const LinkView& link) {
                     slow ? text::kQuickLink : text::kSlowLink, set(other)});
   offers.push_back(reordering_offer("link.reorder", link, on(CommandKind::SetLink)));
   // Turns a random fault on or off.
-  const auto chance = [&](const char* name, std::uint32_t sim::LinkSettings::*rate, const char* often,
+  const auto chance = [&](const char* name, std::uint32_t sim::LinkSettings::* rate, const char* often,
                           const char* often_tip, const char* never, const char* never_tip) {
     const bool on_now = link.*rate > 0;
     auto as = static_cast<const sim::LinkSettings&>(link);
@@ -413,6 +413,11 @@ Offer retry_offer(std::uint64_t request) {
           "Retry",
           "The client stops waiting for a reply, and sends its request again.",
           {.kind = CommandKind::Retry, .request = request}};
+}
+
+std::optional<Offer> offer_to_go_on(const Waiting& waiting) {
+  if (waiting.next || (!waiting.has_operator && waiting.retries.empty())) return std::nullopt;
+  return waiting.has_operator ? operator_offer() : retry_offer(waiting.retries.back());
 }
 
 Offer operator_offer() {

@@ -2,6 +2,7 @@
 // Offers: what a client can ask, and what can be done to a disk, clock, process, link or message, each with its label
 // and command. Pure.
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,8 @@ std::vector<Offer> client_message_offers(const sim::ClientMessage& message);
 std::vector<Offer> timer_offers(const Frame& frame, const MemberView& member);
 Offer retry_offer(std::uint64_t request);
 Offer operator_offer();
+// One of those two, if no message waits.
+std::optional<Offer> offer_to_go_on(const Waiting& waiting);
 // Damages the middle of a record.
 std::vector<Offer> damage_offers(raft::NodeId member, const RecordView& record);
 

@@ -7,13 +7,16 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "classroom/answers/stage_details.h"
 #include "classroom/open_board/moves.h"
 #include "classroom/open_board/outlook.h"
 #include "classroom/submissions/task_set.h"
+#include "lab/timeline/move_list.h"
 #include "raft/decision.h"
 #include "raft/types.h"
 #include "viz/actions/script_forms.h"
@@ -29,14 +32,15 @@ struct CausesView {
   std::size_t future = 0;
 };
 
-// The visible part of the space-time diagram.
-struct SpaceTimeView {
+// The visible part of the sequence diagram. Its times include the room that moves by hand are given.
+struct SequenceView {
   static constexpr double kLeastSpanUs = 2'000;
   static constexpr double kMostSpanUs = 60'000'000;
   double from_us = 0;
   double span_us = 1'000'000;
   bool follows = true;  // keeps the present in view
   CausesView causes{};
+  double present_us = 0;  // when it was last drawn
 
   // The left edge, if the present is `now_us`.
   double begins_us(double now_us) const {
@@ -145,7 +149,8 @@ struct Gesture {
 // The stage is enlarged about its centre, then moved by `pan` pixels of the interface.
 struct StageView {
   static constexpr float kMostZoom = 6;
-  bool rows = false;  // the servers stand in rows beside their logs, and not in a ring
+  bool rows = false;      // the servers stand in rows beside their logs, and not in a ring
+  bool sequence = false;  // a sequence diagram takes the place of both
   // If neither is set, the disks appear when they matter.
   bool shows_disks = false;
   bool hides_disks = false;
@@ -160,8 +165,9 @@ struct StageView {
   bool cutting = false;        // the next number key cuts the selected member off from that member
   bool arranging = false;      // the arrow keys move the selected member
   bool is_aiming = false;      // the pointer is after a message, so time slows down
-  bool previews_next = false;  // the next picture marks the message for "Deliver the next"
-  Vec2 nudge;                  // steps by which the next picture moves it
+  bool previews_next = false;  // the next picture marks the message for "Deliver next"
+  bool wants_client_message = false;  // the next picture chooses that of the selected request
+  Vec2 nudge;                         // steps by which the next picture moves it
 
   // Enlarges around the middle. 0 shows the whole stage again.
   void enlarge(float times) {
@@ -229,10 +235,29 @@ struct SubmissionForm {
   bool is_of_file = false;  // that exercise came as a file, not as a link
 };
 
-// The contents of the pop-ups "script" and "script_form".
-struct ScriptState {
-  std::vector<ScriptRow> rows;
-  std::optional<ScriptForm> form;
+// The list of moves.
+struct MovesView {
+  bool offered = false;             // the screen has this tab
+  bool has_opened = false;          // by itself, at the first move by hand
+  bool inserts = false;             // the user's next moves keep the later ones
+  std::set<std::int64_t> unfolded;  // see fold_key()
+  enum class Writes : std::uint8_t { Nothing, Title, Note, NewNote } writes = Writes::Nothing;
+  std::size_t note = 0;  // that is being written, in the scenario's moments
+  std::string text;
+  bool takes_keyboard = false;
+  // The pop-up "move" is about a move, or else about a note.
+  struct Menu {
+    Rect button;
+    std::optional<lab::MoveList::Move> move{};
+    std::size_t note = 0;
+  } menu;
+  std::optional<ScriptForm> form;  // of the pop-up "script_form"
+
+  void begin_writing(Writes what, std::string begun) {
+    writes = what;
+    text = std::move(begun);
+    takes_keyboard = true;
+  }
 };
 
 // The title of a replay in the Share menu.
@@ -258,6 +283,7 @@ struct Guidance {
 
   Mode mode = Mode::FreePlay;
   bool has_few_controls = false;  // free play hides most controls, until the user asks for all
+  std::string taken_question{};   // that a taken-over answer has made the title of the run
   bool is_taken_over = false;     // the user has left the steps of an answer or a lesson
   bool suggests_write = false;    // the client's Write is the best next thing to do
   // What a lesson has introduced so far.

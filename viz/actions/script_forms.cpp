@@ -177,8 +177,8 @@ std::vector<FormField> moment_fields(const lab::NamedMoment& moment) {
 base::Status read_moment_form(const Form& form, lab::NamedMoment& moment) {
   moment.name = base::trimmed(form.fields[0].text);
   moment.say = base::trimmed(form.fields[1].text);
-  if (moment.name.empty()) return base::Error{"name: expected a few words, got none"};
   if (moment.say.empty()) moment.say = moment.name;
+  if (moment.say.empty()) return base::Error{"text: expected a few words, got none"};
   const auto time_us = time_in(form.fields[2]);
   if (!time_us) return time_us.error();
   set_time(moment, *time_us);
@@ -231,17 +231,6 @@ ScriptForm moment_form(const lab::Scenario& script, std::size_t index) {
           {"Edit the moment", {}, 0, moment_fields(script.moments[index]), ""}};
 }
 
-ScriptForm new_moment_form(sim::TimeUs time_us, const sim::Place& place) {
-  lab::NamedMoment moment;
-  moment.at_us = time_us;
-  return {ScriptForm::Part::NewMoment,
-          0,
-          {"Name this moment", {}, 0, moment_fields(moment), ""},
-          {},
-          time_us,
-          place};
-}
-
 ScriptForm heading_form(const lab::Scenario& script) {
   std::vector<FormField> fields{{"title", "title", "", script.title},
                                 {"description", "description", "", script.description}};
@@ -256,13 +245,6 @@ base::Result<lab::Scenario> with_form(lab::Scenario script, const ScriptForm& ed
       break;
     case ScriptForm::Part::Moment:
       read = read_moment_form(edit.form, script.moments[edit.index]);
-      break;
-    case ScriptForm::Part::NewMoment:
-      if (script.moments.size() >= lab::kMaxMoments)
-        return base::Error{
-            base::text("A scenario has at most ", lab::kMaxMoments, " moments. Delete one first.")};
-      script.moments.push_back({edit.time_us, std::nullopt, "", "", edit.place});
-      read = read_moment_form(edit.form, script.moments.back());
       break;
     case ScriptForm::Part::Heading:
       script.title = base::trimmed(edit.form.fields[0].text);
@@ -289,24 +271,6 @@ base::Result<lab::Scenario> with_action_at(lab::Scenario script, std::size_t ind
     action.at_us = time_us;
   }
   return validated(std::move(script));
-}
-
-void keep_moments_in_place(const std::vector<lab::ActionMark>& marks, std::size_t index,
-                           lab::Scenario& changed) {
-  if (changed.actions.size() == marks.size() && changed.actions[index].at_us == marks[index].action.at_us)
-    return;
-  for (lab::NamedMoment& moment : changed.moments) {
-    if (!moment.follows) continue;
-    sim::Place& place = *moment.follows;
-    const auto is_there = [&](const lab::ActionMark& mark) {
-      const lab::Action& action = mark.action;
-      return mark.time_us == moment.at_us && action.skip.empty() && (action.follows || !action.when) &&
-             action.follows.value_or(sim::Place{}) == place.after_actions(0);
-    };
-    const auto earlier =
-        std::count_if(marks.begin(), marks.begin() + static_cast<std::ptrdiff_t>(index), is_there);
-    if (is_there(marks[index]) && static_cast<std::uint32_t>(earlier) < place.actions) --place.actions;
-  }
 }
 
 }  // namespace raftarium::viz

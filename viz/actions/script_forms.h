@@ -14,24 +14,13 @@
 
 namespace raftarium::viz {
 
-// An action or a moment in the list of both.
-struct ScriptRow {
-  bool is_action = true;
-  std::size_t index = 0;
-  std::optional<sim::TimeUs> time_us;  // nullopt while it waits for its trigger
-  std::string label;
-  bool has_failed = false;
-};
-
 // A form for one part of a scenario.
 struct ScriptForm {
-  enum class Part : std::uint8_t { Action, Moment, NewMoment, Heading };
+  enum class Part : std::uint8_t { Action, Moment, Heading };
   Part part = Part::Heading;
   std::size_t index = 0;  // in the scenario's actions or moments
   Form form;
-  raft::NodeId hit{};       // ActionMark::node
-  sim::TimeUs time_us = 0;  // where a new moment was asked for
-  sim::Place place{};
+  raft::NodeId hit{};  // ActionMark::node
 
   bool can_delete() const { return part == Part::Action || part == Part::Moment; }
 };
@@ -40,7 +29,6 @@ struct ScriptForm {
 ScriptForm action_form(const lab::Scenario& script, std::size_t index, const lab::ActionMark& mark,
                        std::size_t members);
 ScriptForm moment_form(const lab::Scenario& script, std::size_t index);
-ScriptForm new_moment_form(sim::TimeUs time_us, const sim::Place& place);
 ScriptForm heading_form(const lab::Scenario& script);
 
 // The scenario with the form's values. It can be saved and opened again; otherwise the error says what is wrong.
@@ -48,9 +36,5 @@ base::Result<lab::Scenario> with_form(lab::Scenario script, const ScriptForm& ed
 // The same with an action at another time. An action with a trigger keeps it unless it moves before the trigger.
 base::Result<lab::Scenario> with_action_at(lab::Scenario script, std::size_t index,
                                            const lab::ActionMark& mark, sim::TimeUs time_us);
-// Call this for a `changed` script in which action `index` of `marks` was edited or deleted. If it has left its place,
-// named moments there stay between the same other actions.
-void keep_moments_in_place(const std::vector<lab::ActionMark>& marks, std::size_t index,
-                           lab::Scenario& changed);
 
 }  // namespace raftarium::viz

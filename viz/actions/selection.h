@@ -52,12 +52,12 @@ struct Selection {
   CodeView code;
   DockState dock;
   LogsState logs;
-  SpaceTimeView space_time;
+  SequenceView sequence;
   SettingsView settings;
   PaletteState palette;
   GalleryState gallery;
   SubmissionForm submission;
-  ScriptState script;
+  MovesView moves;
   ShareState share;
 
   void open(Tab wanted) {
@@ -72,6 +72,7 @@ struct Selection {
   bool shows_rules() const { return (narrow ? tab : side) == Tab::Rules; }
   bool shows_code() const { return (narrow ? tab : side) == Tab::Code; }
   bool shows_answer() const { return (narrow ? tab : side) == Tab::Answer; }
+  bool shows_moves() const { return (narrow ? tab : side) == Tab::Moves; }
   bool wants_dock() const { return dock.is_open || dock.high || tab != Tab::Logs || (narrow && violation); }
   bool wants_side() const {
     return asks_for_side || violation || (side != Tab::Story && side != Tab::Member);
@@ -80,6 +81,7 @@ struct Selection {
     side = Tab::Story;
     asks_for_side = violation = false;
   }
+  bool needs_trace() const { return stage.sequence || dock_tab(tab).needs == DockTab::Needs::Trace; }
   bool may_show_disks() const { return stage.shows_disks || guide.details.has_value(); }
   void close_dock() {
     tab = Tab::Logs;
@@ -87,6 +89,7 @@ struct Selection {
   }
   bool shows_decisions() const { return shows_rules() || shows_code(); }
   bool has_tab(Tab which) const {
+    if (which == Tab::Moves) return moves.offered;
     if (which == Tab::Answer) return answer != nullptr;
     return which == Tab::Rules ? rulebook.offered : which != Tab::Code || code.offered;
   }
@@ -102,11 +105,12 @@ struct Selection {
     rulebook.chosen.reset();
     code.trail.clear();
   }
-  // Shows the selected thing in the side panel. Rules and Code stay if they have something to say about the thing.
+  // Shows the selected thing in the side panel. Rules and Code stay if they have something to say about the thing,
+  // and the list of moves always.
   void inspect() {
     chosen = true;
     const bool stays = shows_rules() || (shows_code() && message == 0);
-    if (!stays || request_shown || link.from != raft::kNone) side = Tab::Member;
+    if (side != Tab::Moves && (!stays || request_shown || link.from != raft::kNone)) side = Tab::Member;
     follow_decisions();
     violation = false;
   }

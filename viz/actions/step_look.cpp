@@ -28,6 +28,7 @@ lab::StageDetails details_of_run(const lab::AnswerRunSpec& run, std::size_t vari
 
 void arrange_for_answer(const lab::AnswerRunSpec& run, std::size_t variant, Selection& selection) {
   selection.stage.rows = run.has_rows;
+  selection.stage.sequence = run.shows == kSequenceAsTab;
   selection.tab = Tab::Logs;
   for (const DockTab& tab : kDockTabs) {
     if (tab.name == run.shows) selection.tab = tab.tab;

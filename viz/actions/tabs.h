@@ -7,18 +7,7 @@
 
 namespace raftarium::viz {
 
-enum class Tab : std::uint8_t {
-  Logs,
-  Answer,
-  Story,
-  Member,
-  Rules,
-  Code,
-  SpaceTime,
-  Disk,
-  Clients,
-  Metrics
-};
+enum class Tab : std::uint8_t { Logs, Answer, Moves, Story, Member, Rules, Code, Disk, Clients, Metrics };
 
 struct DockTab {
   Tab tab;
@@ -35,16 +24,17 @@ struct DockTab {
 inline constexpr std::array<DockTab, 10> kDockTabs = {{
     {Tab::Logs, "logs", "Logs", "Logs", "Show the logs", DockTab::Needs::Nothing},
     {Tab::Answer, "answer", "Answer", "Answer", "Show the open answer", DockTab::Needs::Nothing, true},
+    {Tab::Moves, "moves", "Moves", "Moves", "Show the moves", DockTab::Needs::Nothing, true},
     {Tab::Story, "story", "Story", "Story", "Show the story", DockTab::Needs::Nothing, true},
     {Tab::Member, "member", "Server", "Server", "Show the inspector", DockTab::Needs::Nothing, true},
     {Tab::Rules, "rules", "Rules", "Rules", "Show the rules of Raft", DockTab::Needs::Nothing, true},
     {Tab::Code, "code", "Code", "Code", "Show the source code", DockTab::Needs::Nothing, true},
-    {Tab::SpaceTime, "space_time", "Space-time", "Time", "Show the space-time diagram",
-     DockTab::Needs::Trace},
     {Tab::Disk, "disk", "Disk", "Disk", "Show the disk", DockTab::Needs::Disk},
     {Tab::Clients, "clients", "Clients", "Clients", "Show the clients", DockTab::Needs::Nothing},
     {Tab::Metrics, "metrics", "Metrics", "Metrics", "Show the metrics", DockTab::Needs::Trace},
 }};
+// Links, lessons and answers can name the sequence diagram among the tabs.
+inline constexpr const char* kSequenceAsTab = "space_time";
 constexpr const DockTab& dock_tab(Tab tab) { return kDockTabs[static_cast<std::size_t>(tab)]; }
 
 }  // namespace raftarium::viz

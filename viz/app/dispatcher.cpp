@@ -82,7 +82,11 @@ void Dispatcher::run(double real_s) {
   Workbench& bench = to_.bench;
   const CommandQueue::Batch batch = bench.screen().commands().take();
   if (batch.empty()) return deliver_more(real_s);
-  deliveries_.stop();
+  const auto is_about_looks = [](const Steering& steering) {
+    return std::holds_alternative<cmd::ToggleTheme>(steering) ||
+           std::holds_alternative<cmd::ToggleControls>(steering);
+  };
+  if (!batch.acts.empty() || !std::ranges::all_of(batch.steerings, is_about_looks)) deliveries_.stop();
   if (bench.opening().is_busy()) return;
   if (to_.host.commanded) to_.host.commanded(batch);
   to_.rules.cancel();
@@ -198,7 +202,7 @@ void Dispatcher::dispatch(const Steering& steering) {
 void Dispatcher::open(const cmd::Opening& command) {
   Notices& notices = to_.bench.notices();
   match(
-      command, [&](const cmd::OpenScenario& open) { notices.report(to_.opener.open_built_in(open.name)); },
+      command, [&](const cmd::OpenScenario& open) { notices.report(open_built_in(open.name)); },
       [&](const cmd::ShowMechanism& show) {
         notices.report(to_.answers.demonstrate(kMechanisms.at(show.index)));
       },
@@ -240,8 +244,22 @@ void Dispatcher::open(const cmd::Opening& command) {
       [&](const cmd::Submit& submit) { to_.desk.hand_in(submit.as_link); });
 }
 
+// A new cluster keeps the settings that the user has given to the last one.
+base::Status Dispatcher::open_built_in(const std::string& name) {
+  Workbench& bench = to_.bench;
+  std::string changes;
+  if (name == kNewClusterName && to_.chrome.scenario == name && to_.chrome.can_hide_controls &&
+      bench.has_cluster()) {
+    for (const std::string& change :
+         changes_between(new_cluster().cluster, bench.timeline().scenario().cluster))
+      changes += (changes.empty() ? "" : ";") + change;
+  }
+  const base::Status opened = to_.opener.open_built_in(name);
+  return opened && !changes.empty() ? to_.settings.change(changes, true) : opened;
+}
+
 // Only the document's own runs can be changed, so a run beside the chart opens in Watch first.
-void Dispatcher::act(const std::vector<sim::Command>& commands, bool continues) {
+void Dispatcher::act(const std::vector<sim::Command>& commands, lab::Press press) {
   Workbench& bench = to_.bench;
   if (bench.is_led()) to_.sessions.note_work();
   if (!commands.empty() && bench.activity().takes_command(commands.front())) return;
@@ -253,7 +271,10 @@ void Dispatcher::act(const std::vector<sim::Command>& commands, bool continues) 
   if (bench.is_led() && !is_about_runs(bench.view())) bench.set_view(View::Watch);
   if (bench.selection().guide.is_answer() && bench.source().check(commands.front()))
     to_.answers.carry_out(cmd::TakeOver{});
-  bench.edit([&] { to_.comparer.act(commands); }, {}, continues);
+  const bool inserts =
+      bench.selection().moves.inserts && to_.chrome.can_edit && bench.view() == View::Watch;
+  bench.edit([&] { inserts ? to_.editor.insert(commands, press) : to_.comparer.act(commands, press); }, {},
+             press == lab::Press::Same);
 }
 
 void Dispatcher::act_by_hand(cmd::ByHand move) {
@@ -265,6 +286,8 @@ void Dispatcher::act_by_hand(cmd::ByHand move) {
   if (!next) return bench.say("No message is waiting.", false);
   if (move == cmd::ByHand::DeliverAll) {
     deliveries_.start();
+  } else if (move == cmd::ByHand::OneRound) {
+    act(std::vector(bench.screen().frame().waiting.round), lab::Press::Round);
   } else {
     act({*next});
   }
@@ -276,16 +299,22 @@ void Dispatcher::deliver_more(double real_s) {
     deliveries_.stop();
   if (deliveries_.is_due(real_s)) {
     const std::uint64_t event = bench.screen().frame().event;
-    if (const std::optional<sim::Command> next = bench.screen().frame().waiting.next)
-      act({*next}, deliveries_.made() > 1);
+    const std::optional<sim::Command> next = bench.screen().frame().waiting.next;
+    if (next && deliveries_.made() <= Deliveries::kMaxMoves)
+      act({*next}, deliveries_.made() > 1 ? lab::Press::Same : lab::Press::All);
     const Frame& frame = bench.screen().frame();
-    const bool goes_on = frame.event != event && frame.waiting.next;
-    if (!goes_on || deliveries_.made() == Deliveries::kMaxMoves) deliveries_.stop();
-    if (goes_on && !deliveries_.is_running())
+    const auto moves = bench.timeline().moves();
+    if (frame.event == event) {
+      deliveries_.stop();
+    } else if (const std::size_t made = moves->made_by(frame.event); made > 0 && frame.waiting.next) {
+      if (const auto& report = moves->action(made - 1).report;
+          report && report->impact >= lab::Impact::Commit)
+        deliveries_.linger();
+    }
+    if (next && deliveries_.made() > Deliveries::kMaxMoves)
       bench.say(base::text("Stopped after ", Deliveries::kMaxMoves, " moves. The cluster is still busy."),
                 false);
-    // The last caption is seldom the one that matters.
-    if (!frame.waiting.next && deliveries_.made() > 1) {
+    if (!next && deliveries_.made() > 2) {
       const std::size_t left = frame.waiting.held_back;
       const Words except = left == 0 ? Words() : ", except " + digits(left) + " held back";
       summary_ = {kept("All delivered" + except + ". " + summary_of(frame)), frame.digest};
@@ -308,6 +337,7 @@ void Dispatcher::move(const std::function<void()>& go) {
     return bench.say("You can move through time when the game is over.", false);
   bench.playback().pause();
   bench.selection().rulebook.chosen.reset();
+  bench.selection().moves.inserts = false;
   go();
   if (!bench.shows_preview()) bench.activity().moved();
 }
@@ -323,6 +353,7 @@ void Dispatcher::seek(const cmd::Move& wanted) {
 }
 
 void Dispatcher::travel(Direction direction) {
+  to_.bench.selection().moves.inserts = false;
   if (to_.bench.can_travel(direction))
     return to_.bench.notices().report(to_.bench.opening().begin(to_.sessions.travel(direction)));
   to_.bench.say(direction == Direction::Back ? "There is nothing to undo." : "There is nothing to redo.",

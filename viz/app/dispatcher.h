@@ -41,8 +41,9 @@ class Dispatcher {
  private:
   void dispatch(const Steering& steering);
   void open(const cmd::Opening& command);
+  base::Status open_built_in(const std::string& name);
   // REQUIRES for the following: a cluster is open.
-  void act(const std::vector<sim::Command>& commands, bool continues = false);  // the last step of Undo
+  void act(const std::vector<sim::Command>& commands, lab::Press press = lab::Press::Own);
   void act_by_hand(cmd::ByHand move);
   void deliver_more(double real_s);
   void move(const std::function<void()>& go);

@@ -98,8 +98,15 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
     sight.dock = sight.timeline = sight.settings = false;
     return;
   }
-  sight.suggestions = bench_.chrome().can_hide_controls && bench_.chrome().can_edit && !sight.dock_open &&
+  const bool plays_freely = bench_.chrome().can_hide_controls && bench_.chrome().can_edit;
+  const bool has_moves = plays_freely && frame.moves != nullptr && !frame.moves->columns.empty();
+  sight.suggestions = plays_freely && (!sight.dock_open || (has_moves && !ui.narrow())) &&
                       (guide.has_few_controls || !ui.narrow() || !selection.presenting);
+  sight.by_hand =
+      plays_freely && !bench_.chrome().playing &&
+      (selection.shows_moves() || (has_moves && frame.waiting.is_by_hand &&
+                                   frame.moves->made_by(frame.event) == frame.moves->order.size()));
+  sight.side_tabs = !guide.has_few_controls || selection.side != Tab::Moves || selection.violation;
   if (guide.has_few_controls) hide_unwanted_panels(sight, bench_.chrome(), selection);
   if (guide.is_taken_over && !sight.compares && !(ui.narrow() && sight.dock_open)) sight.suggestions = true;
   bench_.selection().guide.suggests_write = sight.suggestions && !bench_.chrome().card &&
@@ -108,7 +115,7 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   sight.hall = selection.presenting;
   if (!sight.hall) return;
   if (!guide.has_few_controls && (!selection.chosen || selection.subject() == Subject{}) &&
-      !selection.shows_decisions() && !selection.shows_answer())
+      !selection.shows_decisions() && !selection.shows_answer() && !selection.shows_moves())
     sight.inspector = sight.story = sight.properties = sight.code = sight.reading = false;
   // A card needs the room of settings that it is not about.
   if (bench_.chrome().card && access != SettingsAccess::Kind::Named && !sight.compares)
@@ -277,7 +284,7 @@ void LaboratoryPanels::popups(const PanelRoom& room) {
   draw_comparison(frame, chrome, selection, ui);
   draw_hand_in(chrome, selection, commands, ui);
   draw_palette(frame, chrome, selection, commands, ui);
-  draw_script_editor(frame, chrome, selection, commands, ui);
+  draw_move_menu(frame, selection, commands, ui);
   draw_file_prompt(chrome.file_menu.prompt, selection, commands, ui);
   if (ui.find_region("gallery") != nullptr && catalog_.add_miniature()) bench_.wake();
 }

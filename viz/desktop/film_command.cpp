@@ -34,6 +34,7 @@ struct VideoOptions {
   std::string at;
   std::string from;
   std::string to;
+  std::string moves;
   std::optional<std::string> size;
   std::optional<std::string> view;
   std::optional<std::string> speed;
@@ -103,6 +104,10 @@ base::Result<CaptureOptions> capture_of(const VideoOptions& options, const Video
   capture.to_us = *to_us;
   if (const base::Status known = check_selection(options.view.value_or("")); !known) return known.error();
   capture.view = options.view.value_or(source.view);
+  capture.is_video = format.moves;
+  if (!options.moves.empty() && (!format.moves || !(options.from + options.to).empty()))
+    return base::Error{"--moves is for videos, in place of --from and --to"};
+  if (!options.moves.empty()) capture.view += "&range=" + base::query_encoded(options.moves);
   if (source.speed > 0) capture.speed = source.speed;
   const bool replays = source.is_replay && format.moves;
   if (!options.has_captions_option) capture.captions = replays;
@@ -173,9 +178,11 @@ int make_video(const VideoOptions& options) {
   if (!frames) return refuse(frames.error());
   std::cout << base::printable(options.out) << ": " << capture->width * capture->scale << "x"
             << capture->height * capture->scale << ", ";
-  if ((*format)->moves)
-    std::cout << *frames << " frames from " << base::seconds(capture->from_us) << " to ";
-  std::cout << base::seconds(capture->to_us) << std::endl;
+  if ((*format)->moves) std::cout << *frames << (*frames == 1 ? " frame" : " frames");
+  if ((*format)->moves && options.moves.empty())
+    std::cout << " from " << base::seconds(capture->from_us) << " to ";
+  std::cout << (options.moves.empty() ? base::seconds(capture->to_us) : " of moves " + options.moves)
+            << std::endl;
   if (std::cout) return 0;
   return refuse({"standard output cannot be written: " + std::generic_category().message(errno)});
 }
@@ -200,6 +207,8 @@ int film_command(int count, char** words) {
   line.add_option("--from", options.from,
                   "Simulated time at which a video starts (default: 0, or where a replay does)");
   line.add_option("--to", options.to, "Simulated time at which a video ends (default: the end)");
+  line.add_option("--moves", options.moves,
+                  "Moves that a video shows, by their numbers in the list of moves: 3-7");
   line.add_option("--step", options.step,
                   "Step of an answer or a lesson, from 1 (default for a lesson: its turning point)")
       ->check(CLI::Range(1, 10'000));
@@ -243,7 +252,7 @@ int film_command(int count, char** words) {
     return 2;
   }
   for (const char* name :
-       {"--at", "--from", "--to", "--speed", "--panel", "--select", "--set", "--preset"}) {
+       {"--at", "--from", "--to", "--moves", "--speed", "--panel", "--select", "--set", "--preset"}) {
     if (line.count(name) > 0) options.not_for_answers = name;
   }
   options.has_captions_option = line.count("--captions") > 0;

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "base/encoding.h"
 #include "output/extensions.h"
 #include "output/files.h"
 #include "viz/actions/link_view.h"
@@ -35,6 +36,9 @@ class VideoDialog : public FullScreenView {
     const auto from_us = static_cast<std::int64_t>(number_in(parts.value("from")).value_or(0));
     from_ = kept(replays ? text::seconds(from_us, 6)
                          : text::seconds(std::max<std::int64_t>(0, now_us - kUsualUs)));
+    const std::string range = parts.value("range");
+    first_move_ = range.substr(0, range.find('-'));
+    last_move_ = range.substr(range.find('-') + 1);
     to_ = replays ? at_ : kept(text::seconds(std::max(now_us, kUsualUs)));
   }
 
@@ -79,15 +83,15 @@ class VideoDialog : public FullScreenView {
                             on ? Button::Style::Primary : Button::Style::Plain, true});
   }
 
-  static void seconds_field(Ui& ui, Rect row, const char* name, std::string& seconds) {
+  static void number_field(Ui& ui, Rect row, const char* name, std::string& typed,
+                           const char* unit = "s of simulated time") {
     const Theme& theme = ui.theme();
     const Rect area = row.cut_left(120);
     const List keys = ui.list(name);
     const Written written = ui.text_field(
-        area, {name, ui.mono(type::kBody, theme.text), theme.ground, "", keys.arrived}, seconds);
+        area, {name, ui.mono(type::kBody, theme.text), theme.ground, "", keys.arrived}, typed);
     outline(ui.list(), area, ink(written.active ? theme.accent : theme.line), kCorner);
-    draw_text(ui.list(), ui.regular(type::kBody, theme.muted), {row.x + 8, row.center().y},
-              "s of simulated time");
+    draw_text(ui.list(), ui.regular(type::kBody, theme.muted), {row.x + 8, row.center().y}, unit);
   }
 
   void draw_choices(Ui& ui, Rect& rest) {
@@ -107,9 +111,14 @@ class VideoDialog : public FullScreenView {
     if (steps_) return;
     const char* captions = capture_.captions ? "Captions: on" : "Captions: off";
     if (option(ui, rest, row, "captions", captions, false)) capture_.captions = !capture_.captions;
-    if (!format_->moves) return seconds_field(ui, next_row(ui, rest, "Time"), "film.at", at_);
-    seconds_field(ui, next_row(ui, rest, "From"), "film.from", from_);
-    seconds_field(ui, next_row(ui, rest, "To"), "film.to", to_);
+    if (!format_->moves) return number_field(ui, next_row(ui, rest, "Time"), "film.at", at_);
+    if (has_range()) {
+      number_field(ui, next_row(ui, rest, "From"), "film.first", first_move_, "the number of a move");
+      number_field(ui, next_row(ui, rest, "To"), "film.last", last_move_, "the number of a move");
+    } else {
+      number_field(ui, next_row(ui, rest, "From"), "film.from", from_);
+      number_field(ui, next_row(ui, rest, "To"), "film.to", to_);
+    }
     row = next_row(ui, rest, "Speed");
     if (option(ui, rest, row, "auto", "auto", capture_.is_auto)) capture_.is_auto = true;
     for (const Speed& speed : kSpeeds) {
@@ -121,6 +130,7 @@ class VideoDialog : public FullScreenView {
     }
   }
 
+  bool has_range() const { return order_.moment.contains("&range="); }
   bool has_all_steps() const { return wants_all_steps_ && format_->moves; }
 
   // The preview is an image of this step.
@@ -136,7 +146,12 @@ class VideoDialog : public FullScreenView {
     if (!from_us || !to_us) return (from_us ? to_us : from_us).error();
     capture_.from_us = *from_us;
     capture_.to_us = *to_us;
-    set_view(capture_, order_.moment);
+    capture_.is_video = format_->moves;
+    std::string moment = order_.moment;
+    if (const std::size_t at = moment.find("&range="); has_range())
+      moment.replace(at, moment.find('&', at + 1) - at,
+                     "&range=" + base::query_encoded(first_move_ + '-' + last_move_));
+    set_view(capture_, moment);
     return check(capture_);
   }
 
@@ -233,6 +248,8 @@ class VideoDialog : public FullScreenView {
   std::string at_;  // as typed
   std::string from_;
   std::string to_;
+  std::string first_move_;
+  std::string last_move_;
   std::string previewed_;
   std::shared_ptr<VideoMaker> maker_;  // null unless a file is being made
   std::string path_;

@@ -120,7 +120,15 @@ base::Result<VideoSource> source_of_runs(classroom::ContentRuns runs) {
     const std::int64_t shared_us = runs.shown.end_us();
     return VideoSource{std::move(runs.shown), replay->from_us, shared_us, still_us, 0, runs.query, true};
   }
-  return VideoSource{std::move(runs.shown), *time_us, end_us, still_us, 0, runs.query};
+  const std::optional<lab::NamedMoment> start = runs.shown.start;
+  const bool is_annotated = start || std::ranges::contains(runs.shown.moments, "", &lab::NamedMoment::name);
+  return VideoSource{std::move(runs.shown),
+                     start && !parts.has("t") ? start->at_us : *time_us,
+                     end_us,
+                     still_us,
+                     0,
+                     runs.query,
+                     is_annotated};
 }
 
 }  // namespace

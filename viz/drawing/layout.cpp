@@ -95,7 +95,7 @@ float dock_height(Vec2 window, const Rect& rest, bool dock_high, const Sight& si
 void place_side(Layout& out, Rect column, float card, const Sight& sight) {
   const bool has_choice = (sight.inspector && (sight.story || sight.code)) ||
                           (sight.reading && (sight.story || sight.inspector));
-  const float tabs = sight.properties || has_choice ? kSideTabRow : 0;
+  const float tabs = sight.side_tabs && (sight.properties || has_choice) ? kSideTabRow : 0;
   const float least = sight.side() ? tabs + (sight.needs_side() ? column.h / 2
                                              : sight.acts       ? kActs
                                                                 : kLeastPanel)
@@ -305,7 +305,7 @@ Layout narrow(Vec2 window, bool dock_high, float card, Sight sight) {
     const float reduced = std::clamp(shared - kMostNarrowDock, kLeastReducedStage, kLeastStage - given);
     out.stage = rest.cut_top(dock_high ? std::min(stage, reduced) : stage);
     out.transport = rest.cut_top(kTransport);
-    out.timeline = rest.cut_top(kLowTimeline);
+    (sight.by_hand ? out.suggestions : out.timeline) = rest.cut_top(kLowTimeline);
   }
   if (sight.dock_tabs) out.tabs = rest.cut_top(kTouchTarget);
   out.dock = rest;

@@ -43,6 +43,8 @@ struct Sight {
   bool answer = false;    // there is an Answer tab, so the side panel is wider; in a round, its sheet
   bool step_bar = false;  // the card is a column, and its buttons and the transport are under the stage
   bool suggestions = false;  // a row under the caption, unless a card or the dock needs its room
+  bool by_hand = false;      // a phone that lacks room for that row gives it the place of the timeline
+  bool side_tabs = true;     // false: the side panel has a heading of its own
   bool card_below = false;   // in a wide window, a card takes the place of the caption and that row
   bool dock_tabs = true;     // false: beside such a card, the dock has no tabs
   enum class Player : unsigned char {

@@ -94,7 +94,16 @@ base::Status Figure::open(const std::string& name, std::string_view text, const 
   lab::Timeline timeline(std::move(scenario).value());
   std::optional<SideBySide> runs;
   if (base::Status linked = follow_settings_link(query, timeline, runs, {}); !linked) return linked;
-  if (!parts.has("moment")) {
+  const auto position = position_in_link(parts);
+  if (!position && parts.has("event")) return position.error();
+  if (replays && !parts.has("t") && !parts.has("moment")) {
+    timeline.seek_time(shared_us);  // so that its moves are known
+    seek_start_of_replay(timeline, *from_us, timeline.position());
+    if (const std::string title = replay_title(parts.value("replay")); !title.empty())
+      timeline.annotate(title, timeline.scenario().description, timeline.scenario().moments);
+  } else if (parts.has("event")) {
+    timeline.seek({*at_us, position->event, true});
+  } else if (!parts.has("moment")) {
     timeline.seek_time(parts.has("t") ? *at_us : std::max(*at_us, *from_us));
   } else if (base::Status found = seek_named_moment(timeline, parts.value("moment")); !found) {
     return found;
@@ -107,10 +116,13 @@ base::Status Figure::open(const std::string& name, std::string_view text, const 
   side_by_side_ = std::move(runs);
   settings_ = std::move(*settings);
   selection_ = std::move(selection);
-  opened_us_ = timeline_->now_us();
-  from_us_ = std::min(*from_us, opened_us_);
-  const bool goes_on = *until_us > opened_us_ || parts.has("until");
-  until_us_ = std::max(opened_us_, goes_on ? *until_us : std::min(opened_us_ + kAftermathUs, kLatestUs));
+  opened_ = timeline_->position();
+  is_replay_ = replays;
+  from_us_ = std::min(*from_us, opened_.time_us);
+  const bool goes_on = *until_us > opened_.time_us || parts.has("until") ||
+                       (replays && next_replayed_move(*timeline_, *until_us));
+  until_us_ =
+      std::max(opened_.time_us, goes_on ? *until_us : std::min(opened_.time_us + kAftermathUs, kLatestUs));
   logs_ = parts.has("logs");
   touched_ = parts.has("with");
   offers_network_ = is_frozen_ = false;
@@ -130,7 +142,8 @@ void Figure::open_step(const std::string& query) {
   selection_ = answer_selection(step_->look, 0, step_->marks);
   if (selection_.tab != Tab::Disk)
     selection_.tab = Tab::Logs;  // each panel adds to every figure's download
-  from_us_ = opened_us_ = step_->begin.time_us;
+  from_us_ = step_->begin.time_us;
+  opened_ = {from_us_};
   until_us_ = step_->end.time_us;
   playback_.set_playing(step_->plays && !reduced_motion_);
   classroom::seek_step_end(*timeline_, playback_.playing() ? step_->begin : step_->end);
@@ -141,7 +154,7 @@ void Figure::set_playing(bool playing) {
   is_frozen_ = !playing && (is_frozen_ || playback_.is_live());
   if (!playing) return playback_.pause();
   if (timeline_->now_us() >= until_us_ && !next_replayed_move(*timeline_, until_us_))
-    seek(opened_us_ < until_us_ ? opened_us_ : from_us_);
+    seek(opened_.time_us < until_us_ || is_replay_ ? opened_ : lab::Position{from_us_});
   playback_.play();
 }
 
@@ -152,14 +165,29 @@ void Figure::set_speed(double factor) {
 }
 
 void Figure::seek(std::int64_t time_us) {
+  seek(lab::Position{std::clamp<std::int64_t>(time_us, 0, kLatestUs)});
+}
+
+void Figure::seek(const lab::Position& position) {
   is_frozen_ = false;
   focus_timer_ = {};
-  timeline_->seek_time(std::clamp<std::int64_t>(time_us, 0, kLatestUs));
+  position.event == raft::kNoLimit ? timeline_->seek_time(position.time_us) : timeline_->seek(position);
   refresh();
+}
+
+void Figure::seek_move(int number) {
+  playback_.pause();
+  if (const auto position = timeline_->moves()->after_move(number)) seek(*position);
 }
 
 void Figure::step(bool forward) {
   playback_.pause();
+  if (const auto moves = timeline_->moves(); !moves->columns.empty()) {
+    const int number = moves->number_at(frame_.event);
+    const bool is_at_its_end = moves->after_move(number) == timeline_->position();
+    const int wanted = forward ? number + 1 : is_at_its_end ? number - 1 : number;
+    if (moves->after_move(wanted) && (forward || number > 0)) return seek_move(wanted);
+  }
   const std::int64_t now_us = timeline_->now_us();
   if (!forward) {
     std::int64_t before_us = from_us_;
@@ -289,7 +317,13 @@ void Figure::play_on(double real_s) {
   const std::int64_t to_us = std::min(timeline_->now_us() + forward_us, until_us_);
   const auto run_to = [&](std::int64_t until_us) { timeline_->run_until(until_us, kStepsPerFrame); };
   if (!step_) {
+    const lab::Instant before = timeline_->instant();
     playback_.play_moves(*timeline_, to_us, run_to);
+    const auto moment = timeline_->moment_since(before);
+    if (moment && (is_replay_ || timeline_->scenario().moments[moment->number].name.empty())) {
+      timeline_->seek_moment(*moment);
+      playback_.pause();
+    }
   } else if (forward_us > 0) {
     run_to(to_us);
   }
@@ -311,7 +345,8 @@ void Figure::draw_panels(const Rect& window) {
     if (!panel.empty()) draw_disk(frame_, selection_, *this, ui_, panel, nullptr);
   } else {
     const Rect logs = stage.cut_bottom(logs_ && !selection_.stage.rows ? logs_share(frame_, window.h) : 0);
-    draw_stage(frame_, selection_, *this, ui_, stage, {.shows_logs = logs.empty()});
+    draw_stage(frame_, selection_, *this, ui_, stage,
+               {.shows_logs = logs.empty(), .offers_sequence = selection_.stage.sequence});
     if (!logs.empty()) draw_logs(frame_, selection_, *this, ui_, logs);
   }
   if (has_bar) {
@@ -375,8 +410,16 @@ std::string Figure::state_json() const {
   for (const lab::MomentPlace& place : timeline_->moments()) {
     if (!place.has_come(timeline_->instant())) continue;
     last = &timeline_->scenario().moments[place.number];
-    stands_at_it = !playback_.playing() && !touched_ && place.time_us == frame_.time_us;
+    stands_at_it =
+        !playback_.playing() && !touched_ && place.time_us == frame_.time_us && !last->name.empty();
   }
+  const auto moves = timeline_->moves();
+  const lab::MoveList::Note* note = moves->note_at(timeline_->position());
+  const lab::NamedMoment* written = note != nullptr ? &moves->scenario->moments[note->moment] : nullptr;
+  const bool has_moves = !moves->columns.empty() && moves->columns.back().time_us == until_us_;
+  json.field("move", moves->number_at(frame_.event)).field("moves", has_moves ? moves->last_number() : 0);
+  json.field("note", written != nullptr && written->name.empty() ? written->say.c_str() : "")
+      .field("is_replay", is_replay_);
   const bool runs = playback_.is_live() || is_frozen_;
   const Caption caption =
       frame_.story.empty() ? Caption() : caption_for(frame_, decision_to_mark(frame_), runs);

@@ -29,8 +29,9 @@ class Figure : private CommandSink {
   // REQUIRES: a current ImGui context, as for App.
   Figure() : ui_(load_fonts()) {}
 
-  // `text`: a scenario or a link that contains one. `query`: t, moment, from, until, replay, logs, with, compare,
-  // settings, answer_step (figure_step.h), and the selection (link_view.h). An error leaves the figure unchanged.
+  // `text`: a scenario or a link that contains one. `query`: t, event, moment, from, until, replay, logs, with,
+  // compare, settings, answer_step (figure_step.h), and the selection (link_view.h). An error leaves the figure
+  // unchanged.
   base::Status open(const std::string& name, std::string_view text, const std::string& query);
   bool is_open() const { return timeline_.has_value(); }
 
@@ -42,7 +43,9 @@ class Figure : private CommandSink {
   void set_speed(double factor);
   // A time outside the stretch makes it longer.
   void seek(std::int64_t time_us);
-  // Goes to the next or the previous line of the story, and pauses.
+  // Goes to the end of this move; 0: to before the first one.
+  void seek_move(int number);
+  // Goes to the next or the previous move, or else line of the story, and pauses.
   void step(bool forward);
   // Carries out an action, written as in a scenario (lab/scenario/action.h).
   base::Status perform(std::string_view action);
@@ -80,6 +83,7 @@ class Figure : private CommandSink {
   base::Status change_setting(const std::string& lines);
   void open_step(const std::string& query);
   bool follows_step() const { return step_ && !touched_; }
+  void seek(const lab::Position& position);
   void play_on(double real_s);
   void draw_panels(const Rect& window);
   void refresh();
@@ -93,8 +97,9 @@ class Figure : private CommandSink {
   SettingsAccess settings_;
   std::vector<std::string> changes_;  // of settings, since the last picture
   std::int64_t from_us_ = 0;
-  std::int64_t opened_us_ = 0;
+  lab::Position opened_;
   std::int64_t until_us_ = 0;
+  bool is_replay_ = false;
   bool logs_ = false;
   bool touched_ = false;  // something was done that the scenario does not contain
   bool offers_network_ = false;

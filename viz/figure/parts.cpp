@@ -27,7 +27,7 @@ Frame answer_frame(const lab::Timeline& timeline, const Selection& selection,
   Looking looking;
   if (selection.tab == Tab::Disk) looking.disk_of = selection.member;
   looking.entry = selection.logs.from;
-  looking.trace = dock_tab(selection.tab).needs == DockTab::Needs::Trace;
+  looking.trace = selection.needs_trace();
   looking.decision = reached != nullptr;
   looking.disks = selection.may_show_disks();
   Frame frame = build_frame(timeline, looking, std::move(last));
@@ -40,7 +40,7 @@ Frame answer_frame(const lab::Timeline& timeline, const Selection& selection,
 Rect draw_answer_stage(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui, Rect area) {
   const Rect panel = area.cut_bottom(selection.tab == Tab::Logs ? 0 : std::floor(area.h * 0.36F));
   selection.narrow = ui.narrow();
-  draw_stage(frame, selection, commands, ui, area, {.offers_rows = false});
+  draw_stage(frame, selection, commands, ui, area, {.offers_rows = false, .offers_sequence = true});
   fill(ui.list(), panel, ink(ui.theme().panel));
   return panel;
 }

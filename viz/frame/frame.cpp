@@ -409,13 +409,15 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   if (sim::WorldConfig now = lab::cluster_now(timeline); !lab::is_same_cluster(now, *frame.cluster_now))
     frame.cluster_now = std::make_shared<const sim::WorldConfig>(std::move(now));
   frame.actions = timeline.action_marks();
+  frame.moves = timeline.moves();
+  if (looking.whole_story) frame.whole_story = timeline.whole_story();
   frame.names = world.config().names;
   frame.seed = world.config().seed;
   frame.first_index = world.config().first_index();
   frame.time_us = timeline.now_us();
   frame.event = timeline.event_count();
   frame.digest = timeline.digest();
-  if (looking.decision) frame.decision = last_decision(timeline);
+  if (looking.decision) frame.decision = last_decision(timeline, looking.sums_up_moves);
   raft::Index from = first_shown(world, looking.entry);
   if (looking.entry.is_zero() && frame.decision && !frame.decision->cells.empty())
     from = std::min(from, first_shown(world, frame.decision->cells.front().last));

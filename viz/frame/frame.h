@@ -174,10 +174,10 @@ struct Waiting {
   std::vector<ClientMessageView> clients;
   std::size_t messages = 0;            // of servers and clients, except those that are held or delayed
   std::size_t held_back = 0;           // the held and the delayed ones
-  std::optional<sim::Command> next;    // delivers the first of them, or else finishes a sync
+  std::vector<sim::Command> round;     // delivers each of them, or else finishes each sync
+  std::optional<sim::Command> next;    // the first of those
   std::vector<std::uint64_t> retries;  // the requests that have nothing in flight, and can be retried
   bool has_operator = false;           // who adds, removes or configures a server, step by step
-  std::vector<std::size_t> actions;    // those of the present instant, as indexes in Frame::actions
 };
 
 struct RequestView {
@@ -306,6 +306,9 @@ struct Frame {
   std::vector<lab::Mark> marks;
   std::vector<lab::LeaderTerm> leaders;                         // as far as the branch has been simulated
   std::shared_ptr<const std::vector<lab::ActionMark>> actions;  // past and future; may be null
+  std::shared_ptr<const lab::MoveList> moves;                   // the same as a list; null if those are
+  lab::Records<lab::StoryLine> whole_story;                     // past and future, if requested
+  bool is_replay = false;                                       // somebody else has made the moves
   bool editable = false;                                        // the user may change the actions
   std::vector<lab::BranchView> branches;
   lab::BranchId branch = 0;
@@ -345,6 +348,8 @@ struct Looking {
   bool disks = false;                // includes StorageView::log of every server
   bool waiting = false;              // includes Frame::waiting
   bool shows_waiting = false;
+  bool whole_story = false;
+  bool sums_up_moves = true;  // see last_decision()
   friend bool operator==(const Looking&, const Looking&) = default;
 };
 inline constexpr std::uint64_t kEntriesShown = 160;  // of each log

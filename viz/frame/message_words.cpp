@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "lab/telling/message_words.h"
 #include "sim/changed_rules.h"
 #include "viz/frame/conflicts.h"
 #include "viz/frame/entry_words.h"
@@ -39,17 +40,10 @@ Words label_of_append_reply(const Frame& frame, const raft::Message& m) {
 }
 
 Words label_of_vote_reply(const raft::Message& m, raft::Refusal reason) {
-  if (!m.reject) return m.type == raft::MessageType::MsgPreVoteResp ? "would vote" : "yes";
-  switch (reason) {
-    case raft::Refusal::LogBehind:
-      return "no: your log is behind";
-    case raft::Refusal::VotedForAnother:
-      return "no: already voted";
-    case raft::Refusal::StaleTerm:
-      return "no: term is " + digits(m.term.value());
-    default:
-      return "no";
-  }
+  const lab::MessageWords words = lab::words_of(m.type);
+  const char* const refusal = lab::words_of_vote_refusal(reason).label;
+  if (!m.reject || *refusal == '\0') return m.reject ? words.rejecting_label : words.label;
+  return Words(lab::fill_vote_refusal(refusal, "", m.term));
 }
 
 }  // namespace
@@ -77,38 +71,17 @@ Words label_of(const Frame& frame, const MessageView& view) {
       return "committed up to " + digits(m.commit.value());
     return "have " + digits(m.index.value()) + " of term " + digits(m.log_term.value()) + "?";
   }
-  switch (raft::apparent_type(m)) {
-    case Type::MsgProp:
-      return "forwarded write";
-    case Type::MsgApp:
-      return label_of_append(frame, m);
-    case Type::MsgAppResp:
-      return label_of_append_reply(frame, m);
-    case Type::MsgVote:
-      return "vote?";
-    case Type::MsgPreVote:
-      return "pre-vote?";
-    case Type::MsgVoteResp:
-    case Type::MsgPreVoteResp:
-      return label_of_vote_reply(m, view.reason);
-    case Type::MsgSnap:
-      return view.parts > 1 ? "snapshot part " + digits(view.part) + "/" + digits(view.parts)
-                            : Words("snapshot");
-    case Type::MsgHeartbeat:
-      return view.confirms_read ? "still leader?" : "heartbeat";
-    case Type::MsgHeartbeatResp:
-      return view.confirms_read ? "yes" : "ok";
-    case Type::MsgReadIndex:
-      return "read index?";
-    case Type::MsgReadIndexResp:
-      return "read index " + digits(m.index.value());
-    case Type::MsgTransferLeader:
-      return "transfer?";
-    case Type::MsgTimeoutNow:
-      return "time out now";
-    default:
-      return "message";
-  }
+  const Type type = raft::apparent_type(m);
+  Words label = lab::words_of(type).label;
+  if (type == Type::MsgApp) return label_of_append(frame, m);
+  if (type == Type::MsgAppResp) return label_of_append_reply(frame, m);
+  if (type == Type::MsgVoteResp || type == Type::MsgPreVoteResp) return label_of_vote_reply(m, view.reason);
+  if (type == Type::MsgSnap && view.parts > 1)
+    return label + " part " + digits(view.part) + "/" + digits(view.parts);
+  if (type == Type::MsgReadIndexResp) return label + " " + digits(m.index.value());
+  if (type == Type::MsgHeartbeat && view.confirms_read) return "still leader?";
+  if (type == Type::MsgHeartbeatResp && view.confirms_read) return "yes";
+  return label;
 }
 
 Words waiting_label_of(const Frame& frame, const MessageView& view) {
@@ -119,8 +92,8 @@ Words waiting_label_of(const Frame& frame, const MessageView& view) {
   if (sender == nullptr || receiver == nullptr) return label;
   // In a later term, the sender may have another entry at that index.
   const bool is_old = !m.term.is_zero() && m.term < sender->status.hard_state.term;
-  const EntryView* confirmed =
-      label.starts_with("has entry") && !is_old ? entry_at(*sender, m.index) : nullptr;
+  const bool confirms = raft::apparent_type(m) == raft::MessageType::MsgAppResp && !m.reject;
+  const EntryView* confirmed = confirms && !is_old ? entry_at(*sender, m.index) : nullptr;
   if (confirmed != nullptr) label = "has " + name_of_entry(*confirmed);
   if (m.type == raft::MessageType::MsgApp && m.entries.size() == 1 && frame.cluster != nullptr)
     label = name_of_entry(view_of_entry(m.entries.front(), *frame.cluster));
@@ -151,45 +124,6 @@ bool is_routine(const MessageView& view) {
   const raft::MessageType type = raft::apparent_type(view.message);
   return !view.confirms_read && !view.is_probe &&
          (type == raft::MessageType::MsgHeartbeat || type == raft::MessageType::MsgHeartbeatResp);
-}
-
-const char* words_of_message(raft::MessageType type, bool refuses, bool has_entries, bool is_heartbeat) {
-  using Type = raft::MessageType;
-  switch (type) {
-    case Type::MsgProp:
-      return "A client's write, forwarded to the leader.";
-    case Type::MsgApp:
-      if (is_heartbeat) return "Heartbeat: I am the leader. Do you have the entry at prevLogIndex?";
-      return has_entries ? "AppendEntries: new entries for your log."
-                         : "AppendEntries without entries: a probe, or a new commit index.";
-    case Type::MsgAppResp:
-      if (is_heartbeat) return "Accepted: my log matches yours up to prevLogIndex.";
-      return refuses ? "Rejected: that does not match my log." : "Accepted: I have it on disk.";
-    case Type::MsgVote:
-      return "RequestVote: vote for me.";
-    case Type::MsgVoteResp:
-      return refuses ? "You do not get my vote." : "You have my vote.";
-    case Type::MsgPreVote:
-      return "PreVote: would you vote for me?";
-    case Type::MsgPreVoteResp:
-      return refuses ? "I would not vote for you." : "I would vote for you.";
-    case Type::MsgSnap:
-      return "InstallSnapshot: my state, to replace your log.";
-    case Type::MsgHeartbeat:
-      return "Heartbeat: I am still the leader.";
-    case Type::MsgHeartbeatResp:
-      return "Heartbeat reply: you are still my leader.";
-    case Type::MsgReadIndex:
-      return "ReadIndex: which index must I apply before this read?";
-    case Type::MsgReadIndexResp:
-      return "ReadIndex reply: read once you have applied this index.";
-    case Type::MsgTransferLeader:
-      return "Please transfer the leadership.";
-    case Type::MsgTimeoutNow:
-      return "TimeoutNow: start an election now.";
-    default:
-      return "";
-  }
 }
 
 }  // namespace raftarium::viz

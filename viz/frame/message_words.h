@@ -1,5 +1,5 @@
 #pragma once
-// The words for a message: its label on the stage, and a sentence in its sender's voice. Pure.
+// The labels of a message on the stage. They refine those of lab/telling/message_words.h by what the frame knows. Pure.
 
 #include "raft/types.h"
 #include "viz/drawing/words.h"
@@ -7,8 +7,6 @@
 
 namespace raftarium::viz {
 
-// "RequestVote: vote for me."; empty for messages that never leave a server.
-const char* words_of_message(raft::MessageType type, bool refuses, bool has_entries, bool is_heartbeat);
 // "vote?", "append x=8", "ok, 5"
 Words label_of(const Frame& frame, const MessageView& view);
 // The same for a message that waits on a paused stage. It names entries by what they hold: "x=8", "has x=8".

@@ -6,7 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "viz/frame/message_names.h"
+#include "lab/telling/message_words.h"
 
 namespace raftarium::viz {
 namespace {
@@ -106,7 +106,7 @@ std::string origin_in_words(const lab::Timeline& timeline, const ServerValue& va
   if (timeline.event_count() == 0) return subject + " has not changed since the start.";
   for (const sim::Event& event : timeline.world().events()) {
     if (event.kind == sim::Event::Kind::Delivered && event.node == value.server)
-      return base::text(subject, " was set here, on ", paper_name(event.message_type), " from ",
+      return base::text(subject, " was set here, on ", lab::paper_name(event.message_type), " from ",
                         names.of(event.peer), ".");
   }
   return subject + " was set here.";

@@ -17,6 +17,10 @@ bool brings_news(const Frame& frame, const raft::Message& message) {
   if (receiver == nullptr || receiver->process == Process::Crashed) return false;
   const raft::Status& status = receiver->status;
   if (message.term != status.hard_state.term) return true;
+  // The last heartbeat of a leader that is gone can still end an election.
+  if (const MemberView* sender = find_member(frame, message.from);
+      !raft::is_response(message.type) && !is_leader(*sender))
+    return true;
   if (!raft::is_response(message.type))
     return message.commit > status.hard_state.commit || status.soft_state.leader != message.from;
   return std::ranges::any_of(status.progress, [&](const raft::ProgressView& peer) {
@@ -57,7 +61,8 @@ void add_clients(const sim::World& world, Frame& frame) {
         {message, request.at, label_of_client_message(world, request, message.is_reply)});
   }
   waiting.messages = in_flight.size();
-  if (!in_flight.empty()) waiting.next = move_for(sim::Command::Kind::Deliver, in_flight.front());
+  for (const sim::ClientMessage& message : in_flight)
+    waiting.round.push_back(move_for(sim::Command::Kind::Deliver, message));
   for (const RequestView& request : frame.requests) {
     const bool is_single =
         request.open && world.requests()[static_cast<std::size_t>(request.id - 1)].load == 0;
@@ -71,12 +76,8 @@ void add_waiting(const lab::Timeline& timeline, bool is_shown, Frame& frame) {
   const sim::World& world = timeline.world();
   Waiting& waiting = frame.waiting;
   waiting.is_shown = is_shown;
-  for (std::size_t i = 0; i < frame.actions->size(); ++i) {
-    const lab::ActionMark& mark = (*frame.actions)[i];
-    if (mark.time_us != frame.time_us) continue;
-    waiting.actions.push_back(i);
-    waiting.is_by_hand = waiting.is_by_hand || (mark.event != 0 && mark.event <= frame.event);
-  }
+  const std::size_t made = frame.moves->made_by(frame.event);
+  waiting.is_by_hand = made > 0 && frame.moves->action(made - 1).time_us == frame.time_us;
   waiting.has_operator = world.is_operator_busy();
   add_clients(world, frame);
   for (MessageView& view : frame.messages) {
@@ -89,12 +90,14 @@ void add_waiting(const lab::Timeline& timeline, bool is_shown, Frame& frame) {
       continue;
     }
     ++waiting.messages;
-    if (!waiting.next) waiting.next = move_for(sim::Command::Kind::Deliver, view);
+    waiting.round.push_back(move_for(sim::Command::Kind::Deliver, view));
   }
   for (const MemberView& member : frame.members) {
     const sim::Command finish{.kind = sim::Command::Kind::FinishSync, .node = member.id};
-    if (!waiting.next && member.sync_ends_us != 0 && world.check(finish)) waiting.next = finish;
+    if (waiting.messages == 0 && member.sync_ends_us != 0 && world.check(finish))
+      waiting.round.push_back(finish);
   }
+  if (!waiting.round.empty()) waiting.next = waiting.round.front();
 }
 
 sim::Command move_for(sim::Command::Kind kind, const MessageView& message) {

@@ -57,7 +57,7 @@ bool draw_tab(Ui&, const Rect& area, std::string_view name, std::string_view lab
               float size = type::kBody);
 // Blue words that work as a button, from the left end of `row`.
 bool link_button(Ui& ui, Rect& row, std::string_view name, std::string_view words);
-void draw_space_time(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Rect& area);
+void draw_moves(const DockRoom&);
 void draw_metrics(const Frame&, Ui&, const Rect& area);
 // The scenarios, as a pop-up or, while nothing is open, in the whole window.
 void draw_gallery(const Chrome&, Selection&, CommandSink&, Ui&);
@@ -111,6 +111,7 @@ void draw_step_sentence(const DockRoom&);
 void draw_details(const Frame&, Selection&, CommandSink&, Ui&);
 // "safe" or "violated", at the right end of `row`. It opens the list of safety checks, or the violation.
 // `run`: "A " or "B " in a comparison.
+float safety_mark_width(const Frame&, const Ui&, std::string_view run);
 void draw_safety_mark(const Frame&, Selection&, Ui&, Rect row, std::string_view run = {});
 // The gravest violation and the others. REQUIRES: there is one.
 void draw_violation(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);
@@ -127,8 +128,8 @@ enum class FormAnswer : std::uint8_t { Closed, None, Accepted, Deleted };
 // Draws a form as a pop-up. Unless the answer is Closed, call Ui::close_popup() afterwards.
 FormAnswer begin_form(Form&, const FormLook&, bool asked, Ui&);
 void draw_form(Selection&, CommandSink&, Ui&);
-// The pop-ups that edit the scenario's actions, moments and heading.
-void draw_script_editor(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&);
+// The menu of a row in the list of moves, and the form that edits an action, a moment or the heading.
+void draw_move_menu(const Frame&, Selection&, CommandSink&, Ui&);
 // `current`: the page of the manual about what the user is doing.
 void draw_help(Selection&, Ui&, const ManualTopic& current);
 // The height that the card needs at this width. `has_buttons`: false if they are in the player's bar.

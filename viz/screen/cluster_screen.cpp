@@ -17,7 +17,7 @@ void refuse_other_popups(const Selection& selection, DrawResult& result) {
 
 const Frame& ClusterScreen::frame() {
   const DockTab::Needs needs = dock_tab(selection_.tab).needs;
-  const bool trace = needs == DockTab::Needs::Trace || selection_.message != 0;
+  const bool trace = selection_.needs_trace() || selection_.message != 0;
   const bool is_still = !playback_.is_live();
   // A text that describes the picture has chosen what is in it.
   const bool is_authored = selection_.guide.is_answer() || selection_.guide.asked ||
@@ -26,7 +26,8 @@ const Frame& ClusterScreen::frame() {
   return source_->frame({needs == DockTab::Needs::Disk ? selection_.member : raft::kNone,
                          selection_.logs.from, trace, !playback_.playing(), selection_.settings.from_now_on,
                          rules_looking(), is_still && !selection_.guide.asked, playback_.clock(),
-                         selection_.may_show_disks(), is_still, is_still && shows_waiting});
+                         selection_.may_show_disks(), is_still, is_still && shows_waiting,
+                         selection_.shows_moves(), !chrome_.delivers_all});
 }
 
 RulesLooking ClusterScreen::rules_looking() const {
@@ -93,6 +94,26 @@ void ClusterScreen::follow_violations(const Frame& frame) {
   if (!broken || !sight_.properties) selection_.violation = false;
 }
 
+// The list opens at the first move by hand, unless that was made in the inspector, which it would replace.
+void ClusterScreen::follow_moves(const Frame& frame, const Ui& ui) {
+  MovesView& view = selection_.moves;
+  view.offered = frame.moves != nullptr && frame.editable;
+  if (!view.offered || !selection_.shows_moves()) view.writes = MovesView::Writes::Nothing;
+  if (!view.offered || !selection_.shows_moves()) view.inserts = false;
+  if (!view.offered || view.has_opened || ui.narrow() || !chrome_.can_hide_controls) return;
+  const lab::MoveList& list = *frame.moves;
+  const std::size_t made = list.made_by(frame.event);
+  if (std::exchange(seen_actions_, made) == made && list.columns.empty()) return;
+  const bool has_acted_in_pause =
+      !playback_.playing() && frame.waiting.is_by_hand && list.action(made - 1).is_recorded;
+  const bool is_in_use =
+      !side_.empty() && (side_.contains(vec(ImGui::GetIO().MousePos)) || !ui.focus().empty());
+  if (list.columns.empty() && !(has_acted_in_pause && side_.empty())) return;
+  view.has_opened = true;
+  const bool is_free = selection_.side == Tab::Story || (selection_.side == Tab::Member && !is_in_use);
+  if (is_free && !selection_.violation) selection_.open(Tab::Moves);
+}
+
 // A ring that a dock has made low has no room for its logs and walls, so free play shows the rows instead. The Logs tab
 // has the logs already, and the rows cannot show sites.
 void ClusterScreen::fit_arrangement(const Frame& frame, const Sight& sight, const Layout& layout) {
@@ -123,6 +144,7 @@ void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
   selection_.guide.line = chrome_.card ? std::string_view(chrome_.card->line) : "";
   if (selection_.stage.rows != std::exchange(had_rows_, selection_.stage.rows)) {
     arrangement_ = selection_.guide.leads() ? Arrangement::Default : Arrangement::Chosen;
+    selection_.stage.sequence = selection_.stage.sequence && selection_.guide.leads();
     // The rows show all that the Logs tab would.
     if (had_rows_ && selection_.tab == Tab::Logs) selection_.close_dock();
   }
@@ -130,6 +152,7 @@ void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
   if ((!ui.narrow() || selection_.guide.is_answer()) && dock_tab(selection_.tab).side)
     selection_.tab = Tab::Logs;
   selection_.code.offered = selection_.rulebook.offered = shown.rule_access != RuleAccess::None;
+  follow_moves(shown, ui);
   if (!selection_.has_tab(selection_.tab)) selection_.tab = Tab::Logs;
   if (!selection_.has_tab(selection_.side)) selection_.side = Tab::Story;
   follow_violations(shown);
@@ -139,6 +162,7 @@ void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
                    : 0;
   const Layout layout = compute_layout(window, selection_.dock.high, card, sight);
   selection_.dock.is_shown = layout.dock.h > 0;
+  side_ = layout.side;
   fit_arrangement(shown, sight, layout);
   begin_pointing(shown, selection_, ui);
   draw_panels(panels, {shown, chrome_, selection_, commands_, ui, layout}, sight);
@@ -181,6 +205,7 @@ base::Status ClusterScreen::move(const cmd::Move& move) {
       [&](const cmd::ToStart&) { source_->seek_start(); }, [&](const cmd::ToEnd&) { source_->seek_end(); },
       [&](const cmd::SeekEvent& seek) { source_->seek_event(seek.event); },
       [&](const cmd::SeekTime& seek) { source_->seek_time(seek.time_us); },
+      [&](const cmd::Seek& seek) { source_->seek(seek.position); },
       [&](const cmd::SeekOrigin& seek) { source_->seek_origin(seek.value); });
   return done;
 }
@@ -199,10 +224,14 @@ void ClusterScreen::control_playback(const cmd::Pace& pace) {
 
 base::Status ClusterScreen::act(const sim::Command& command) {
   base::Status done = source_->act(command);
+  note_act(command, done.ok());
+  return done;
+}
+
+void ClusterScreen::note_act(const sim::Command& command, bool is_done) {
   selection_.follow_decisions();
   // Keep this member selected, so that pressing the same button again does not hit the next leader.
-  if (done && command.node != raft::kNone && command.node == selection_.member) selection_.chosen = true;
-  return done;
+  if (is_done && command.node != raft::kNone && command.node == selection_.member) selection_.chosen = true;
 }
 
 }  // namespace raftarium::viz

@@ -58,6 +58,7 @@ class ClusterScreen {
   base::Status move(const cmd::Move& move);
   void control_playback(const cmd::Pace& pace);
   base::Status act(const sim::Command& command);
+  void note_act(const sim::Command& command, bool is_done);  // that the source was given directly
 
  private:
   enum class Arrangement : unsigned char { Default, RowsWhileLow, Chosen };
@@ -65,6 +66,7 @@ class ClusterScreen {
   RulesLooking rules_looking() const;
   Sight arrange(PanelSet& panels, const Frame& frame, const Ui& ui) const;
   void follow_violations(const Frame& frame);
+  void follow_moves(const Frame& frame, const Ui& ui);
   void fit_arrangement(const Frame& frame, const Sight& sight, const Layout& layout);
 
   FrameSource* source_;
@@ -77,6 +79,8 @@ class ClusterScreen {
       frozen_at_;  // the event and time at which the user paused
   Arrangement arrangement_ = Arrangement::Default;
   bool had_rows_ = false;
+  Rect side_;                     // in the last layout
+  std::size_t seen_actions_ = 0;  // by follow_moves()
   bool was_broken_ = false;
   bool keeps_side_panel_ = false;
 };

@@ -26,6 +26,7 @@ class FrameSource {
   // A source that cannot go that far stops at its end.
   virtual void seek_time(std::int64_t time_us) = 0;
   virtual void seek_event(std::uint64_t event) = 0;  // counted as in Frame::event
+  virtual void seek(const lab::Position& position) { seek_time(position.time_us); }
   virtual void seek_start() = 0;
   virtual void seek_end() = 0;
   // Goes to the event that set the value. Only a simulation knows that.

@@ -36,6 +36,9 @@ void draw_side(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
     ui.begin_area(Area::Inspector);
     ui.region("panel.inspector", layout.side);
     panels.inspector(room);
+  } else if (has_tab && open == Tab::Moves) {
+    ui.begin_area(Area::Story);
+    draw_moves({frame, chrome, selection, commands, ui, layout.side});
   } else if (has_tab && open == Tab::Answer) {
     ui.begin_area(Area::Card);
     draw_answer({frame, chrome, selection, commands, ui, layout.side});
@@ -144,7 +147,9 @@ void PanelSet::stage(const PanelRoom& room) {
   draw_stage(room.frame, room.selection, room.commands, room.ui, room.layout.stage,
              {.offers_membership = room.frame.editable && !room.selection.presenting,
               .offers_rows = !room.selection.guide.is_calm(),
-              .shows_logs = room.layout.dock.empty() || room.selection.tab != Tab::Logs});
+              .shows_logs = room.layout.dock.empty() || room.selection.tab != Tab::Logs,
+              .offers_sequence = !room.frame.read_only && room.frame.player == raft::kNone,
+              .offers_export = room.chrome.can_export && room.frame.cluster != nullptr});
 }
 
 void PanelSet::transport(const PanelRoom& room) {

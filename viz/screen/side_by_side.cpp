@@ -146,7 +146,12 @@ void SideBySide::follow(const lab::Timeline& current, const Frame& frame, std::u
   };
   const std::int64_t until_us = has_played_end(current) && has_played_end(other_) ? end_us : end_us - 1;
   if (!is_behind_ && !search_->found()) is_behind_ = !search_->advance(until_us, most_steps);
-  sides_.difference = search_->found();
+  std::optional<lab::FirstDifference> found = search_->found();
+  if (auto move = lab::first_differing_move(a(current), b(current));
+      move && move->time_us <= end_us && (!found || move->time_us <= found->time_us))
+    found = std::move(move);
+  if (!found || !sides_.difference || found->sentence != sides_.difference->sentence) differing_.reset();
+  sides_.difference = std::move(found);
   if (sides_.difference && !differing_)
     differing_ = differing_decisions(a(current), b(current), *sides_.difference);
   for (std::size_t which = 0; which < 2; ++which) {

@@ -49,7 +49,7 @@ void TimelineSource::open(lab::Timeline timeline) {
 }
 
 std::optional<lab::Timeline> TimelineSource::close() {
-  seek_target_us_.reset();
+  seek_target_.reset();
   rebuild();
   return std::exchange(timeline_, std::nullopt);
 }
@@ -88,7 +88,9 @@ const Frame& TimelineSource::frame(const Looking& looking) {
   if (filter_ == nullptr) return frame_;
   filter_->trim(frame_);
   frame_.editable = filter_->allows_edits();
-  if (!frame_.editable) frame_.actions.reset();
+  if (frame_.editable) return frame_;
+  frame_.actions.reset();
+  frame_.moves.reset();
   return frame_;
 }
 
@@ -168,9 +170,9 @@ base::Status TimelineSource::check(const sim::Command& command) const {
   return {};
 }
 
-base::Status TimelineSource::act(const sim::Command& command) {
+base::Status TimelineSource::act(const sim::Command& command, lab::Press press) {
   const base::Status possible = check(command);
-  return possible ? timeline_->act(command) : possible;
+  return possible ? timeline_->act(command, press) : possible;
 }
 
 }  // namespace raftarium::viz

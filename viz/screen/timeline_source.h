@@ -62,6 +62,7 @@ class TimelineSource : public FrameSource {
 
   void seek_time(std::int64_t time_us) override { timeline_->seek_time(time_us); }
   void seek_event(std::uint64_t event) override { timeline_->seek_event(event); }
+  void seek(const lab::Position& position) override { timeline_->seek(position); }
   void seek_start() override { timeline_->seek_event(0); }
   void seek_end() override;
   void seek_origin(const ServerValue& value) override { viz::seek_origin(*timeline_, value); }
@@ -70,12 +71,13 @@ class TimelineSource : public FrameSource {
   void step_to_message() override;
   base::Status step_to_mark(Direction direction, std::uint32_t kinds) override;
   base::Status check(const sim::Command& command) const;  // returns why act() would refuse it
-  base::Status act(const sim::Command& command) override;
+  base::Status act(const sim::Command& command) override { return act(command, lab::Press::Own); }
+  base::Status act(const sim::Command& command, lab::Press press);
 
-  // The time to which the timeline is on its way. Every command but a change of a setting cancels that.
-  void set_seek_target(std::int64_t time_us) { seek_target_us_ = time_us; }
-  const std::optional<std::int64_t>& seek_target_us() const { return seek_target_us_; }
-  void cancel_seek() { seek_target_us_.reset(); }
+  // The position to which the timeline is on its way. Every command but a change of a setting cancels that.
+  void set_seek_target(const lab::Position& position) { seek_target_ = position; }
+  const std::optional<lab::Position>& seek_target() const { return seek_target_; }
+  void cancel_seek() { seek_target_.reset(); }
 
  private:
   struct Position {
@@ -92,7 +94,7 @@ class TimelineSource : public FrameSource {
 
   std::optional<lab::Timeline> timeline_;
   const FrameFilter* filter_ = nullptr;
-  std::optional<std::int64_t> seek_target_us_;
+  std::optional<lab::Position> seek_target_;
   Frame frame_;
   FocusTimer focus_timer_;
   std::optional<Position> built_for_;

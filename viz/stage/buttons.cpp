@@ -1,6 +1,7 @@
 // The buttons along the top of the stage: ring or rows, the disks, adding and removing a server, and the clients.
 
 #include <algorithm>
+#include <array>
 
 #include "viz/actions/acts.h"
 #include "viz/drawing/text.h"
@@ -17,9 +18,10 @@ bool membership_button(Ui& ui, const Rect& area, const char* name, const char* v
   const bool pressed = ui.button(area, {name, "", tooltip, "", Icon::None, Button::Style::Ghost, enabled});
   ui.call(label);
   const Pen pen = ui.regular(type::kBody, ui.theme().muted, enabled ? 1.0F : 0.5F);
-  if (ui.narrow()) draw_text(ui.list(), pen, area.center() - Vec2{0, 8}, verb, Align::Center);
-  draw_text(ui.list(), pen, area.center() + Vec2{0, ui.narrow() ? 8.0F : 0.0F},
-            fitted(pen, ui.narrow() ? object : label, area.w - 4), Align::Center);
+  const bool has_two_lines = area.w < 80;
+  if (has_two_lines) draw_text(ui.list(), pen, area.center() - Vec2{0, 8}, verb, Align::Center);
+  draw_text(ui.list(), pen, area.center() + Vec2{0, has_two_lines ? 8.0F : 0.0F},
+            fitted(pen, has_two_lines ? object : label, area.w - 4), Align::Center);
   return pressed;
 }
 
@@ -46,11 +48,13 @@ void arrange_buttons(Stage& stage) {
   const bool has_room =
       stage.rows || stage.panel.w >= kMinForSwitcher.x || stage.area.h >= kMinForSwitcher.y;
   if (!stage.options.offers_rows || !has_pointer()) return;
-  // With few controls, only those remain that take a choice of the user back.
-  if (has_room && (stage.rows || !(guide.plain || guide.has_few_controls)))
-    stage.switcher = row.cut_right(narrow ? 68 : 112);
+  // With few controls, only those remain that take a choice of the user back, or show their moves.
+  const bool has_moves = frame.moves != nullptr && !frame.moves->columns.empty();
+  if (has_room && (stage.rows || has_moves || !(guide.plain || guide.has_few_controls)))
+    stage.switcher = row.cut_right(switcher_width(stage.ui, stage.options.offers_sequence));
   row.cut_right(narrow ? 0 : 6);
-  const Vec2 widths = narrow ? Vec2{48, 58} : Vec2{88, 108};
+  const bool is_tight = narrow || (stage.options.offers_sequence && stage.panel.w < 1040);
+  const Vec2 widths = is_tight ? Vec2{48, 58} : Vec2{88, 108};
   const float membership =
       stage.options.offers_membership && !guide.has_few_controls ? widths.x + widths.y + 4 : 0;
   // A step of an answer decides itself whether it shows the disks.
@@ -64,29 +68,38 @@ void arrange_buttons(Stage& stage) {
   stage.add_server = row.cut_right(widths.x);
 }
 
-void draw_switcher(const Stage& stage) {
-  Ui& ui = stage.ui;
-  Rect area = stage.switcher;
+void draw_switcher(Ui& ui, Rect area, StageView& view, bool has_rows, bool offers_sequence) {
+  struct Arrangement {
+    const char* name;
+    const char* label;
+    const char* on_phone;
+    const char* tooltip;
+    const char* key;
+    float width;
+  };
+  static constexpr std::array<Arrangement, 3> kAll{
+      {{"stage.ring", "Ring", "→ Ring", "Shows elections and the network.", "Shift + O", 53},
+       {"stage.rows", "Rows", "→ Rows", "Aligns the logs, as in the paper's figures.", "Shift + O", 53},
+       {"stage.sequence", "Sequence", "Sequence", "Shows the messages in their order.", "", 78}}};
   if (area.empty()) return;
   if (!ui.narrow()) {
     fill(ui.list(), area, ink(ui.theme().ground), kCorner + 2);
     outline(ui.list(), area, ink(ui.theme().line), kCorner + 2);
     area = area.inset(3, 3);
   }
-  const float width = ui.narrow() ? area.w : area.w / 2;
-  for (const bool rows : {false, true}) {
-    // A phone has room only for the other one.
-    if (ui.narrow() && rows == stage.rows) continue;
-    const char* label = rows ? "Rows" : "Ring";
-    const char* shown = !ui.narrow() ? label : rows ? "→ Rows" : "→ Ring";
-    const Button::Style style =
-        ui.narrow() || rows == stage.rows ? Button::Style::Plain : Button::Style::Ghost;
-    if (ui.button(area.cut_left(width), {rows ? "stage.rows" : "stage.ring", shown,
-                                         rows ? "Aligns the logs, as in the paper's figures."
-                                              : "Shows elections and the network.",
-                                         "Shift + O", Icon::None, style}))
-      stage.selection.stage.rows = rows;
-    ui.call(label, rows == stage.rows);
+  const std::size_t count = offers_sequence ? 3 : 2;
+  const std::size_t shown = offers_sequence && view.sequence ? 2 : has_rows ? 1 : 0;
+  for (std::size_t i = 0; i < count; ++i) {
+    // A phone has room only for the next one.
+    if (ui.narrow() && i != (shown + 1) % count) continue;
+    const Arrangement& one = kAll.at(i);
+    if (ui.button(area.cut_left(ui.narrow() ? area.w : one.width),
+                  {one.name, ui.narrow() ? one.on_phone : one.label, one.tooltip, one.key, Icon::None,
+                   ui.narrow() || i == shown ? Button::Style::Plain : Button::Style::Ghost})) {
+      view.sequence = i == 2;
+      if (!view.sequence) view.rows = i == 1;
+    }
+    ui.call(one.label, i == shown);
   }
 }
 

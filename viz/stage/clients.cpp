@@ -33,6 +33,16 @@ const RequestView* shown_request(const Stage& stage) {
     if (request.open) open = &request;
     if (!request.open && (ended == nullptr || request.done_us >= ended->done_us)) ended = &request;
   }
+  // Moves by hand end several requests in one instant.
+  for (auto line = frame.story.rbegin();
+       ended != nullptr && line != frame.story.rend() && line->time_us >= ended->done_us; ++line) {
+    const auto last = std::ranges::find(frame.requests, line->request, &RequestView::id);
+    if (line->topic != lab::Topic::Reply || last == frame.requests.end() || last->open ||
+        last->done_us != ended->done_us)
+      continue;
+    ended = &*last;
+    break;
+  }
   const bool stays =
       ended != nullptr && ended->stale && open != nullptr &&
       (open->sent_us < ended->done_us || (frame.focus != nullptr && frame.focus->request == ended->id));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "lab/telling/message_words.h"
 #include "viz/actions/acts.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
@@ -282,9 +283,9 @@ void hint(const Stage& stage, const Hovered& hovered) {
       return;  // it would cover the message's buttons
     const raft::Message& m = hovered.message->message;
     const Words way = link_name(stage.frame, m.from, m.to) + "  ";
-    ui.tooltip_now(words_of_message(m.type, m.reject, !m.entries.empty(), m.heartbeat),
-                   way + label_of(stage.frame, *hovered.message) + (hovered.message->doomed ? ", " : "") +
-                       fate_in_words(*hovered.message));
+    ui.tooltip_now(lab::voice_of(m), way + label_of(stage.frame, *hovered.message) +
+                                         (hovered.message->doomed ? ", " : "") +
+                                         fate_in_words(*hovered.message));
   } else if (hovered.request != nullptr) {
     hint_of_mark(stage, *hovered.request);
   } else if (hovered.site != nullptr &&
@@ -366,8 +367,9 @@ bool aims_at_message(const Stage& stage, Vec2 pointer) {
   constexpr double kRestS = 0.8;
   double& rests_s = stage.kept.pointer_rests_s;
   rests_s = vec(ImGui::GetIO().MouseDelta) == Vec2{} ? rests_s + stage.ui.real_s() : 0;
-  return rests_s < kRestS && std::any_of(stage.message_at.begin(), stage.message_at.end(),
-                                         [&](Vec2 at) { return length(at - pointer) < kNear; });
+  return rests_s < kRestS && std::any_of(
+                                 stage.message_at.begin(), stage.message_at.end(),
+                                 [&](Vec2 at) { return length(at - pointer) < kNear; });
 }
 
 }  // namespace

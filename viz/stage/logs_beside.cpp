@@ -79,6 +79,7 @@ Stage lay_out_logs_beside(const Stage& ring) {
   logs.small = ring.small;
   logs.arrival = ring.arrival;
   logs.add_server = ring.add_server;
+  logs.switcher = ring.switcher;
   logs.shows_disks = shows_disks(logs);
   logs.states.resize(ring.at.size());
   logs.at.resize(ring.at.size());
@@ -106,8 +107,9 @@ void draw_logs_beside(const Stage& logs) {
               text_width(pen, kEmpty) <= logs.matrix.clip.w ? kEmpty : "The logs are empty.",
               Align::Center);
   }
-  // With all controls or with disks, buttons take this place.
-  if (logs.matrix.last >= logs.matrix.first && logs.selection.guide.has_few_controls && !logs.shows_disks)
+  // With all controls, disks or moves by hand, buttons take this place.
+  if (logs.matrix.last >= logs.matrix.first && logs.selection.guide.has_few_controls && !logs.shows_disks &&
+      logs.switcher.empty())
     draw_entry_signs(ui, {area.x + 70, area.y + 14, area.w - 78, 24});
   draw_rows(logs);
   draw_missing_entries(logs);

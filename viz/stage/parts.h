@@ -373,7 +373,6 @@ void draw_disks(const Stage& stage);
 
 // buttons.cpp. They are made before the stage's item, which they lie on.
 void arrange_buttons(Stage& stage);
-void draw_switcher(const Stage& stage);
 void draw_disks_button(const Stage& stage);
 void draw_membership(const Stage& stage, CommandSink& commands);
 

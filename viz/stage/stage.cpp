@@ -50,6 +50,8 @@ const DecisionMark* shown_decision(const Frame& frame, const Selection& selectio
 
 void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui, const Rect& area,
                 const StageOptions& options) {
+  if (selection.stage.sequence && options.offers_sequence)
+    return draw_sequence(frame, selection, commands, ui, area, options);
   ImGui::PushClipRect(im(area.min()), im(area.max()), true);
   if (selection.stage.wanted || !(selection.stage.nudge == Vec2{}))
     turn_stage_view(lay_out_stage(frame, selection, ui, area, options));
@@ -61,7 +63,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_regions(stage);  // under the buttons, which are drawn with their input
   if (stage.rows) draw_rows(stage);
   draw_majorities(stage);
-  draw_switcher(stage);
+  draw_switcher(ui, stage.switcher, selection.stage, stage.rows, options.offers_sequence);
   draw_disks_button(stage);
   if (frame.read_only) ui.region("stage", area);
   const StageInput input =

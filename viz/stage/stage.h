@@ -10,6 +10,7 @@
 //   disks.cpp                             what is on each disk, below the log
 //   links.cpp, messages.cpp, regions.cpp  the network: paths, what travels on them, and walls
 //   callouts.cpp, caption.cpp             what a step turns on, and the sentence at the foot
+//   sequence/                             the third arrangement: messages along an axis of time and moves
 //   input.cpp, keys.cpp, words.cpp        the pointer, the keyboard and screen readers
 
 #include "viz/actions/commands.h"
@@ -28,9 +29,20 @@ struct StageOptions {
   bool shows_logs = true;                   // in the ring; false if a panel shows them
   const DecisionMark* differing = nullptr;  // in a comparison: where this run has parted from the other
   bool aligns_logs = true;                  // beside the ring, if there is room
+  bool offers_sequence = false;  // the frame has its trace while the selection asks for that arrangement
+  bool offers_export = false;    // of the sequence diagram
 };
 // The stage fits any rectangle. To draw several, give each a Selection and a Ui::Scope of its own.
 void draw_stage(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area, const StageOptions& = {});
+
+// A server's role, term and log, for a screen reader.
+Words whole_member(const Frame&, const MemberView&);
+// The switch between the arrangements. `has_rows`: the stage shows them now.
+void draw_switcher(Ui&, Rect area, StageView&, bool has_rows, bool offers_sequence);
+inline float switcher_width(const Ui& ui, bool offers_sequence) {
+  return ui.narrow() ? 68 : offers_sequence ? 190 : 112;
+}
+void draw_sequence(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area, const StageOptions&);
 
 // The decision that a stage shows, or null. While time runs, it is that of a turning point at which time
 // stands still. Pause freezes the picture, so it brings up no other.

@@ -101,6 +101,11 @@ Curve way_from_client(const Stage& stage, std::size_t server) {
 }
 
 void stack_client_messages(Stage& stage) {
+  if (std::exchange(stage.selection.stage.wants_client_message, false)) {
+    for (const ClientMessageView& view : stage.frame.waiting.clients) {
+      if (view.request == stage.selection.request) stage.kept.client_message = view;
+    }
+  }
   if (stage.client.empty()) return;
   for (const ClientMessageView& view : stage.frame.waiting.clients) {
     const auto stack = std::ranges::find_if(stage.stacks, [&](const WaitingStack& other) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "lab/telling/message_words.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
@@ -17,6 +18,35 @@ constexpr std::size_t kMaxSpokenWaiting = 100;
 Words from_to(const Frame& frame, raft::NodeId from, raft::NodeId to) {
   return server_name(frame, from) + " to " + server_name(frame, to);
 }
+
+Words spoken(const Frame& frame, const Tally& tally) {
+  Words words;
+  for (const MemberView& member : frame.members) {
+    if (member.id.value() < tally.yes.size() && tally.yes[static_cast<std::size_t>(member.id.value())])
+      words += (words.empty() ? "; counted: " : ", ") + server_name(frame, member.id);
+  }
+  if (tally.old_voters.none()) return words;
+  return words + "; old voters " + count_in_words(frame, tally, tally.old_voters) + "; new voters " +
+         count_in_words(frame, tally, tally.voters);
+}
+
+Words spoken(const Frame& frame, const MemberView& member, const Callout& row) {
+  return server_name(frame, member.id) + ": " + row.text + spoken(frame, row.tally);
+}
+
+Words spoken(const Frame& frame, const DecisionMark& mark) {
+  Words words(mark.title);
+  for (const auto& [name, value] : mark.fields) words += ", " + Words(name) + " " + value;
+  if (!words.ends_with('.')) words += '.';
+  words += Words(" ") + mark.gist.what + " " + mark.gist.why;
+  for (const DecisionMark::Sentence& more : mark.side_effects) words += Words(" ") + more.what;
+  if (*mark.timer != '\0') words += Words(" Its election ") + mark.timer + ".";
+  if (mark.tally.voters.none()) return words;
+  return words + " " + count_callout(mark.counted, mark.tally, Words(mark.tally_title)).text +
+         spoken(frame, mark.tally);
+}
+
+}  // namespace
 
 Words whole_member(const Frame& frame, const MemberView& member) {
   const raft::HardState& hard = member.status.hard_state;
@@ -57,35 +87,6 @@ Words whole_member(const Frame& frame, const MemberView& member) {
   if (hard.commit.is_zero()) return words + ". It knows no entry as committed.";
   return words + ". It knows entries up to " + digits(hard.commit.value()) + " as committed.";
 }
-
-Words spoken(const Frame& frame, const Tally& tally) {
-  Words words;
-  for (const MemberView& member : frame.members) {
-    if (member.id.value() < tally.yes.size() && tally.yes[static_cast<std::size_t>(member.id.value())])
-      words += (words.empty() ? "; counted: " : ", ") + server_name(frame, member.id);
-  }
-  if (tally.old_voters.none()) return words;
-  return words + "; old voters " + count_in_words(frame, tally, tally.old_voters) + "; new voters " +
-         count_in_words(frame, tally, tally.voters);
-}
-
-Words spoken(const Frame& frame, const MemberView& member, const Callout& row) {
-  return server_name(frame, member.id) + ": " + row.text + spoken(frame, row.tally);
-}
-
-Words spoken(const Frame& frame, const DecisionMark& mark) {
-  Words words(mark.title);
-  for (const auto& [name, value] : mark.fields) words += ", " + Words(name) + " " + value;
-  if (!words.ends_with('.')) words += '.';
-  words += Words(" ") + mark.gist.what + " " + mark.gist.why;
-  for (const DecisionMark::Sentence& more : mark.side_effects) words += Words(" ") + more.what;
-  if (*mark.timer != '\0') words += Words(" Its election ") + mark.timer + ".";
-  if (mark.tally.voters.none()) return words;
-  return words + " " + count_callout(mark.counted, mark.tally, Words(mark.tally_title)).text +
-         spoken(frame, mark.tally);
-}
-
-}  // namespace
 
 void list_stage(const Stage& stage) {
   Ui& ui = stage.ui;
@@ -140,9 +141,7 @@ void list_stage(const Stage& stage) {
     if (++spoken_messages > (view.waits ? kMaxSpokenWaiting : kMaxSpoken)) continue;
     const raft::Message& m = view.message;
     const Words name = "Message " + from_to(frame, m.from, m.to) + (view.doomed ? ", " : "") +
-                       fate_in_words(view) + ": " +
-                       words_of_message(m.type, m.reject, !m.entries.empty(), m.heartbeat) + " (" +
-                       label_of(frame, view) + ")";
+                       fate_in_words(view) + ": " + lab::voice_of(m) + " (" + label_of(frame, view) + ")";
     if (is_wanted("message." + digits(view.id), name, "stage.messages", selected.message == view.id))
       selection.select_message(view.id);
   }

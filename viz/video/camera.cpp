@@ -14,10 +14,11 @@ Camera::Camera(const Fonts& fonts, lab::Scenario scenario, CaptureOptions captur
   ImGui::GetIO().IniFilename = nullptr;
   ImGui::GetIO().ConfigFlags |= ImGuiConfigFlags_NoMouse;
   apply_style(theme());
-  renderer_.plan(capture_);
+  planned_ = renderer_.plan(capture_);
 }
 
 base::Status Camera::check_pace() const {
+  if (!planned_) return planned_;
   if (!capture_.pace || std::ssize(*capture_.pace) < kMostPictures) return {};
   return base::Error{std::string(capture_.is_auto ? "at the speed auto" : "with its moves by hand") +
                      ", the video would have more than " + std::to_string(kMostPictures) +

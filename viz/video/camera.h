@@ -31,7 +31,7 @@ class Camera {
   int pixel_height() const { return capture_.height * capture_.scale; }
   // Returns what is wrong with the capture's view.
   base::Status check_view() { return renderer_.set(capture_, capture_.from_us); }
-  // Refuses a video that is too long at automatic speed, or with its moves.
+  // Refuses a video that is too long at automatic speed, or with its moves, or whose moves do not exist.
   base::Status check_pace() const;
 
   // Renders a picture, counted from 0, and leaves it with the renderer.
@@ -49,6 +49,7 @@ class Camera {
   CaptureRenderer renderer_;
   CaptureOptions capture_;
   Render render_;
+  base::Status planned_;
   Pixels pixels_;
   int next_ = -1;  // the picture that continues the animations of the last one
 };

@@ -38,13 +38,13 @@ int CaptureOptions::pictures() const {
 }
 
 std::int64_t CaptureOptions::time_of(int picture) const {
-  if (pace) return pace->at(static_cast<std::size_t>(picture)).time_us;
+  if (pace) return pace->at(static_cast<std::size_t>(picture)).position.time_us;
   return std::min<std::int64_t>(to_us, from_us + std::llround(picture * speed * 1e6 / rate));
 }
 
 void set_view(CaptureOptions& capture, const std::string& moment) {
   const CaptureTarget* target = capture_target_named(capture.target);
-  const bool replays = LinkParts{moment, {}}.has("from") && capture.from_us < capture.to_us;
+  const bool replays = LinkParts{moment, {}}.has("from") && capture.plays();
   capture.view = replays && target != nullptr && target->stage ? without_selection(moment) : moment;
 }
 

@@ -21,13 +21,14 @@ struct CaptureTarget {
   bool stage;
   bool panel;
   Tab tab = Tab::Logs;
+  bool is_sequence = false;  // the stage's arrangement
 };
 
 inline constexpr std::array<CaptureTarget, 10> kCaptureTargets = {{
     {"stage", "Stage", true, false},
     {"stage_and_logs", "Stage and logs", true, true},
     {"logs", "Logs", false, true},
-    {"space_time", "Space-time", false, true, Tab::SpaceTime},
+    {kSequenceAsTab, "Sequence", true, false, Tab::Logs, true},
     {"story", "Story", false, true, Tab::Story},
     {"server", "Server", false, true, Tab::Member},
     {"rules", "Rules", false, true, Tab::Rules},
@@ -46,7 +47,7 @@ struct AnswerVideo;
 
 struct CaptureOptions {
   std::string target = "stage";
-  std::string view{};  // the selection, as in a link (link_view.h)
+  std::string view{};  // the selection, as in a link (link_view.h); "range=3-7" gives a video these moves
   int width = 800;     // px of the interface
   int height = 450;
   int scale = 1;  // pixels of the file for each of them
@@ -59,14 +60,16 @@ struct CaptureOptions {
   bool dark = true;
   bool is_auto = false;  // the screen's automatic speed takes the place of `speed`
   struct Paced {
-    std::int64_t time_us;
+    lab::Position position;  // it is at an event if the picture shows a move
     PlayClock clock;
-    std::uint64_t move = 0;  // the event of the move that it shows; 0: none
   };
   std::shared_ptr<const std::vector<Paced>>
       pace{};                                   // of each picture, once CaptureRenderer::plan() has set it
   std::shared_ptr<const AnswerVideo> answer{};  // if set, it replaces the target, the view and the times
 
+  bool is_video = false;  // even if no time passes, because moves take none
+
+  bool plays() const { return is_video || from_us < to_us; }
   // REQUIRES for the following: check() has succeeded.
   int pictures() const;
   std::int64_t time_of(int picture) const;  // the last one is at to_us

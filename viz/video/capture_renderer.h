@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "base/result.h"
 #include "lab/timeline/timeline.h"
@@ -20,14 +21,13 @@ class CaptureRenderer : private CommandSink {
  public:
   explicit CaptureRenderer(lab::Scenario scenario) : timeline_(std::move(scenario)) {}
 
-  // Goes to this time, or to this `move` of it (CaptureOptions::Paced). Returns what is wrong with the capture's view;
+  // Goes to this time, or to the view's position if that has this time. Returns what is wrong with the capture's view;
   // the rest of it applies.
   // REQUIRES: check(capture) has succeeded.
-  base::Status set(const CaptureOptions& capture, std::int64_t time_us, std::optional<PlayClock> clock = {},
-                   std::uint64_t move = 0);
-  // Plays a video once, and sets its pace, if it has automatic speed or moves by hand. That ends early if it needs more
-  // than kMostPictures.
-  void plan(CaptureOptions& capture);
+  base::Status set(const CaptureOptions& capture, std::int64_t time_us);
+  // Plays a video once, and sets its pace, if it has automatic speed, moves by hand or notes. That ends early if it
+  // needs more than kMostPictures. A range of moves sets its times too, unless the moves do not exist.
+  base::Status plan(CaptureOptions& capture);
   // Goes to a picture of a video, counted from 0.
   void set_picture(const CaptureOptions& capture, int picture);
   // Goes to this frame of capture.answer.
@@ -40,6 +40,11 @@ class CaptureRenderer : private CommandSink {
   void act(sim::Command) override {}
   void steer(Steering) override {}
   base::Status follow_link(const std::string& view);
+  base::Status show(const CaptureOptions& capture, const lab::Position& position,
+                    std::optional<PlayClock> clock);
+  base::Result<std::pair<lab::Position, lab::Position>> range_of(const CaptureOptions& capture);
+  std::string note_here(const CaptureOptions& capture) const;  // empty if there is none
+  void draw_title_and_note(Ui& ui, Rect& area) const;
   void draw_shot(Ui& ui, Rect area);
 
   lab::Timeline timeline_;

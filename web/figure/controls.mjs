@@ -38,6 +38,8 @@ export class Controls {
   #why = element('span');
   #when = element('span', { 'aria-hidden': 'true' }); // it changes with each frame
   #story = element('p', { class: 'story', 'aria-live': 'polite' }, this.#what, ' ', this.#when, this.#why);
+  #title = element('p', { class: 'title', hidden: '' });
+  #note = element('p', { class: 'note', role: 'status', hidden: '' });
   #offers = element('div', { class: 'offers', role: 'group', 'aria-label': 'Actions for the selection' });
   #play = button('play', 'Play');
   #slider = element('input', { type: 'range', step: '1', 'aria-label': 'Time', value: '0' });
@@ -46,10 +48,11 @@ export class Controls {
   #does;
   #shown = { offers: '', colours: '', time: '' };
   #failure = '';
+  #hasMoves = false; // the slider counts them instead of milliseconds
 
   /**
    * @param {ShadowRoot} root
-   * @param {Record<'again' | 'toggle' | 'step' | 'seek' | 'choose', (value?: any) => void>} does
+   * @param {Record<'again' | 'toggle' | 'step' | 'seek' | 'seekMove' | 'choose', (value?: any) => void>} does
    */
   constructor(root, does) {
     this.#does = does;
@@ -60,11 +63,14 @@ export class Controls {
     back.onclick = () => does.step(false);
     step.onclick = () => does.step(true);
     this.#play.onclick = () => does.toggle();
-    this.#slider.oninput = () => does.seek(Number(this.#slider.value) * 1000);
+    this.#slider.oninput = () => {
+      const value = Number(this.#slider.value);
+      return this.#hasMoves ? does.seekMove(value) : does.seek(value * 1000);
+    };
     const transport = element('div', { class: 'transport' }, again, back, this.#play, step, this.#slider, this.#time,
       this.link);
-    this.#whole = element('div', { class: 'figure' }, element('div', { class: 'room' }, this.stage, this.#offers),
-      this.#story, transport);
+    this.#whole = element('div', { class: 'figure' }, this.#title,
+      element('div', { class: 'room' }, this.stage, this.#offers), this.#note, this.#story, transport);
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(styles);
     root.adoptedStyleSheets = [sheet];
@@ -86,9 +92,17 @@ export class Controls {
     write(this.#why, notice ? '' : state.what ? state.why : 'Press Play, or select a server.');
     this.#play.setAttribute('aria-label', (this.#play.title = playing ? 'Pause' : 'Play'));
     this.#play.querySelector('path').setAttribute('d', playing ? icons.pause : icons.play);
-    const [min, max, value] = [state.from_us, state.until_us, state.time_us].map((us) => Math.ceil(us / 1000));
+    this.#title.hidden = !state.is_replay;
+    write(this.#title, state.title);
+    this.#note.hidden = !state.note;
+    write(this.#note, state.note);
+    this.#hasMoves = state.moves > 0;
+    const [min, max, value] = this.#hasMoves
+      ? [0, state.moves, state.move]
+      : [state.from_us, state.until_us, state.time_us].map((us) => Math.ceil(us / 1000));
     Object.assign(this.#slider, { min, max, value });
-    write(this.#time, `${(state.time_us / 1e6).toFixed(3)} s`);
+    const seconds = (state.time_us / 1e6).toFixed(3);
+    write(this.#time, this.#hasMoves ? `move ${state.move} of ${state.moves}` : `${seconds} s`);
     this.#slider.setAttribute('aria-valuetext', this.#time.textContent);
     if (this.#isNew('offers', offers)) this.#offer(offers);
     if (!this.#isNew('colours', colours)) return;

@@ -7,8 +7,8 @@ import { formerVersion, microsecondsOf, scenarioIn } from './requests.mjs';
 import { demand, give } from '../page/instance.mjs';
 
 // Attributes that choose the scene. The program reads those of `ofQuery` from a query.
-const ofQuery = ['v', 't', 'moment', 'from', 'until', 'stage', 'disks', 'logs', 'server', 'entry', 'with', 'compare',
-  'settings', 'answer_step', 'replay'];
+const ofQuery = ['v', 't', 'event', 'moment', 'from', 'until', 'stage', 'disks', 'logs', 'server', 'entry', 'with',
+  'compare', 'settings', 'answer_step', 'replay'];
 export const ofScene = ['scenario', 'src', 'speed', ...ofQuery];
 export const ofColours = ['theme', 'ground', 'accent'];
 export const eventNames = ['ready', 'state', 'story', 'moment', 'end', 'failed'];
@@ -58,6 +58,7 @@ export function elementClass(source) {
         toggle: quietly(() => (this.state?.playing ? this.pause() : this.play())),
         step: quietly((forward) => this.step(forward)),
         seek: quietly((timeUs) => this.pause().then(() => this.seek(Math.min(timeUs, this.state.until_us)))),
+        seekMove: quietly((number) => this.#command((module) => module._figure_seek_move(number))),
         choose: quietly((number) => this.#command((module) => module._figure_choose(number))),
       });
       this.#stage = new Stage(this.#controls.stage, source, {

@@ -227,8 +227,10 @@ export class Link {
     if (!moment) return;
     const { at } = this.#here;
     const query = this.#query;
-    for (const name of ['v', 't', 'paused', ...ofView]) query.delete(name);
-    this.#here = { ...this.#here, at: `?${query}&${moment}${at.slice(at.split('#')[0].length)}` };
+    for (const name of ['t', 'event', 'paused', ...ofView]) query.delete(name);
+    // A link that was refused for its version has left the moment of another scenario.
+    const rest = query.has('v') ? moment.replace(/^v=\d+&/, '') : moment;
+    this.#here = { ...this.#here, at: `?${query}&${rest}${at.slice(at.split('#')[0].length)}` };
   }
 
   // Opens a file, or a pasted link, which is also its `address`. Returns an error message, or an empty text.

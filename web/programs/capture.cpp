@@ -104,6 +104,7 @@ EMSCRIPTEN_KEEPALIVE const char* capture_set(int width, int height, int scale, d
                               captions,
                               dark,
                               speed == 0};
+  capture.is_video = moves;
   set_view(capture, surface().in.substr(line + 1));
   if (const raftarium::base::Status valid = check(capture); !valid) return text_out(valid.error().message);
   if (studio().steps)

@@ -75,6 +75,7 @@ EMSCRIPTEN_KEEPALIVE void figure_colours(bool dark, unsigned ground, unsigned ac
 EMSCRIPTEN_KEEPALIVE void figure_play(bool playing) { figure().set_playing(playing); }
 EMSCRIPTEN_KEEPALIVE void figure_speed(double factor) { figure().set_speed(factor); }
 EMSCRIPTEN_KEEPALIVE void figure_seek(double time_us) { figure().seek(static_cast<std::int64_t>(time_us)); }
+EMSCRIPTEN_KEEPALIVE void figure_seek_move(int number) { figure().seek_move(number); }
 EMSCRIPTEN_KEEPALIVE void figure_step(bool forward) { figure().step(forward); }
 EMSCRIPTEN_KEEPALIVE const char* figure_do() { return refusal(figure().perform(surface().in)); }
 EMSCRIPTEN_KEEPALIVE void figure_choose(unsigned offer) { figure().choose(offer); }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "sim/moves.h"
 #include "sim/old_versions/frozen_texts.h"
 #include "sim/world.h"
 #include "storage/snapshot_file.h"
@@ -105,11 +106,7 @@ void World::number_message(Command& command) const {
   if (command.message != 0 || is_about_client(command)) return;
   std::uint32_t left = command.nth;
   for (const auto& [id, flight] : flights()) {
-    const bool has_type = flight.message.type == command.message_type ||
-                          raft::apparent_type(flight.message) == command.message_type;
-    if (!has_type || flight.from() != command.node || flight.to() != command.peer || is_held(flight) ||
-        --left > 0)
-      continue;
+    if (!is_named_by(flight.message, command) || is_held(flight) || --left > 0) continue;
     command = {.kind = command.kind, .message = id, .at_once = command.at_once};
     return;
   }

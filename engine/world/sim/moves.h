@@ -14,4 +14,10 @@ namespace raftarium::sim {
 base::Status check_retry(const World& world, std::uint64_t request,
                          std::span<const ClientMessage> in_flight);
 
+// Whether the message has the sender, the receiver and the type that the command names.
+inline bool is_named_by(const raft::Message& message, const Command& command) {
+  return message.from == command.node && message.to == command.peer &&
+         (message.type == command.message_type || raft::apparent_type(message) == command.message_type);
+}
+
 }  // namespace raftarium::sim

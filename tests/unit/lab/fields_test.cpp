@@ -151,8 +151,8 @@ void hold_action(Json& schema, Kind kind) {
     defs[place] = {{"properties", {{"do", {{"const", name}}}}},
                    {"required", Json::array()},
                    {"additionalProperties", false}};
-    for (const char* moment :
-         {"at", "at_ms", "at_us", "step", "follows", "skip", "when", "after", "after_ms", "after_us"})
+    for (const char* moment : {"at", "at_ms", "at_us", "step", "follows", "skip", "press", "when", "after",
+                               "after_ms", "after_us"})
       defs[place]["properties"][moment] = true;
     defs["action"]["allOf"].push_back(
         {{"if", {{"properties", {{"do", {{"const", name}}}}}}}, {"then", {{"$ref", "#/$defs/" + place}}}});
@@ -182,7 +182,7 @@ void hold_action(Json& schema, Kind kind) {
   Json old = action.value("required", Json::array());
   if (!std::ranges::is_permutation(old, required)) action["required"] = required;
   if (required.empty()) action.erase("required");
-  constexpr std::size_t kMoments = 11;  // fields of every action: its moment, "skip" and "do"
+  constexpr std::size_t kMoments = 12;  // fields of every action: its moment, "skip", "press" and "do"
   EXPECT_MESSAGE(action["properties"].size() == kMoments + row.fields.size() + times, place,
                  " has a field too many");
   defs[place] = action;

@@ -27,7 +27,7 @@ raftarium_test(
     disks_test.cpp first_sight_test.cpp screen_board_test.cpp pace_test.cpp homework_test.cpp loading_test.cpp
     new_assignment_test.cpp
     limits_test.cpp record_test.cpp replay_test.cpp by_hand_test.cpp waiting_test.cpp room_test.cpp
-    browser_tab.cpp own_work_test.cpp
+    browser_tab.cpp own_work_test.cpp move_list_test.cpp
   DEPENDS gradebook hunt incident watch viz measure check logs bench_heap)
 target_compile_definitions(raftarium-test-viz PRIVATE
   RAFTARIUM_RELEASED="${PROJECT_SOURCE_DIR}/tests/released"

@@ -28,12 +28,18 @@ TEST_SUITE("allocations") {
         Screen screen(size);
         REQUIRE(screen.app().open(scenario).ok());
         screen.play_until(2'600'000);
-        for (const char* tab : {"tab.logs", "tab.space_time", "tab.disk", "tab.clients", "tab.metrics"}) {
+        for (const char* tab : {"tab.logs", "tab.moves", "tab.disk", "tab.clients", "tab.metrics"}) {
+          if (!screen.has(tab)) continue;  // a run without actions has no list of moves
           CAPTURE(std::string(tab));
           screen.click(tab);
           screen.move({1, 1});
           EXPECT(allocations_of_a_picture(screen) == 0);
         }
+        screen.app().look_as("stage=sequence");
+        screen.move({1, 1});
+        EXPECT(allocations_of_a_picture(screen) == 0);
+        screen.app().look_as("stage=ring");
+        screen.draw(3);
         screen.click("tab.clients");
         screen.click("clients.stores");
         screen.move({1, 1});

@@ -87,11 +87,12 @@ void BrowserTab::start() {
 void BrowserTab::follow() {
   const std::string moment = storage_[base::text("visit ", here().id)];
   if (!moment.empty()) {
-    here().address =
-        with_query_parts(address(),
-                         {"v", "t", "paused", "stage", "tab", "side", "server", "link", "message",
-                          "request", "entry", "answer", "rule", "setting", "q", "course", "disks"},
-                         moment);
+    here().address = with_query_parts(
+        address(),
+        {"t", "event", "paused", "stage", "tab", "side", "server", "link", "message", "request", "entry",
+         "answer", "rule", "setting", "q", "course", "disks"},
+        parts_of_link(address()).has("v") && moment.starts_with("v=") ? moment.substr(moment.find('&') + 1)
+                                                                      : moment);
   }
   const Entry entry = here();
   const bool has_met = !storage_["met"].empty();

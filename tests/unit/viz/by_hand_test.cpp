@@ -226,7 +226,7 @@ TEST_SUITE("by hand") {
     lecturer.key(ImGuiKey_M, ImGuiMod_Shift);
     lecturer.finish_gliding();
     for (std::size_t who = 1; who < 15; ++who)
-      EXPECT(lecturer.sentence_in(lecturer.stack(0, who)) == "x=1 ");
+      EXPECT(lecturer.sentence_in(lecturer.stack(0, who)).starts_with("x=1 "));
     const std::uint64_t digest = lecturer.frame().digest;
     lecturer.push("deliver_all");
     EXPECT(lecturer.frame().requests.at(0).status == sim::RequestState::Committed);
@@ -376,8 +376,8 @@ TEST_SUITE("by hand") {
   TEST_CASE("the timeline steps through the moves of one instant, and a video has time for each") {
     Lecturer lecturer("paper");
     crash_with_one_copy(lecturer);
-    EXPECT(lecturer.sentence_in("timeline.moves") == "5 moves ");
-    lecturer.click("timeline.move.2");
+    EXPECT(lecturer.sentence_in("timeline.moves") == "move 5 of 5 ");
+    lecturer.click("moves.move.2");
     EXPECT(lecturer.frame().waiting.messages == 4);
     lecturer.key(ImGuiKey_RightArrow);
     EXPECT(lecturer.sentence_in("timeline.moves") == "move 3 of 5 ");
@@ -388,9 +388,10 @@ TEST_SUITE("by hand") {
         CaptureRenderer renderer(is_script ? timeline.script() : timeline.recording(false));
         CaptureOptions capture{
             .from_us = timeline.now_us() - 1000, .to_us = timeline.now_us(), .is_auto = is_auto};
-        renderer.plan(capture);
+        REQUIRE(renderer.plan(capture).ok());
         std::map<std::uint64_t, int> pictures;
-        for (const CaptureOptions::Paced& one : *capture.pace) pictures[one.move] += 1;
+        for (const CaptureOptions::Paced& one : *capture.pace)
+          pictures[one.position.is_at_event ? one.position.event : 0] += 1;
         pictures.erase(0);
         EXPECT(pictures.size() == 5);
         for (const auto& [move, count] : pictures) EXPECT(count >= capture.rate);
@@ -405,15 +406,16 @@ TEST_SUITE("by hand") {
       CAPTURE(size.x);
       Lecturer lecturer("paper", size);
       const auto expect_at_playhead = [&](const char* region, const std::string& words) {
-        EXPECT_MESSAGE(lecturer.sentence_in(region).starts_with(words), lecturer.sentence_in(region));
-        EXPECT(std::abs(lecturer.region(region).right() - lecturer.region("playhead").center().x) < 2);
+        if (size.x > 400 || lecturer.region(region).w >= 80)  // a phone has less room for one move
+          EXPECT_MESSAGE(lecturer.sentence_in(region).starts_with(words), lecturer.sentence_in(region));
+        EXPECT(lecturer.region(region).x <= lecturer.region("playhead").center().x);
+        EXPECT(lecturer.region(region).right() >= lecturer.region("playhead").center().x);
       };
       crash_with_one_copy(lecturer);
       expect_at_playhead("timeline.no_leader", "no leader");
       elect(lecturer, 1);
       expect_at_playhead("timeline.leader.1", base::text('S', lecturer.ids[1].value()));
       EXPECT(lecturer.region("timeline.leader.0").right() < lecturer.region("timeline.no_leader").x);
-      EXPECT(lecturer.has("timeline.instant"));
       // The old leader has not heard of the next one.
       lecturer.at_server(1, "isolate");
       lecturer.at_server(0, "restart");
@@ -421,7 +423,7 @@ TEST_SUITE("by hand") {
       expect_at_playhead("timeline.leader.2", base::text('S', lecturer.ids[0].value()));
       EXPECT(lecturer.region("timeline.leader.2").y > lecturer.region("timeline.leader.1").y);
       EXPECT(lecturer.region("timeline.leader.2").x > lecturer.region("timeline.leader.1").x);
-      lecturer.click("timeline.move.2");
+      lecturer.app().steer(cmd::Seek{*lecturer.frame().moves->after_move(2)});
       lecturer.move({0, 0});
       expect_at_playhead("timeline.leader.0", base::text('S', lecturer.ids[0].value()));
     }

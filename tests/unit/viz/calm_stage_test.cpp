@@ -483,6 +483,7 @@ TEST_SUITE("calm stage") {
       CAPTURE(way);
       screen.click("member.4", way == "menu" ? ImGuiMouseButton_Right : ImGuiMouseButton_Left);
       if (way == "act") screen.select_server(4);
+      if (way == "act") screen.click("tab.member");
       screen.click(way + ".propose");
       REQUIRE(screen.frame().requests.size() == ++requests);
       EXPECT(screen.frame().requests.back().node == raft::NodeId(4));

@@ -87,15 +87,7 @@ struct Laboratory {
     screen.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(server)});
     screen.draw(2);
   }
-  void name_moment(const std::string& name) {
-    steer(cmd::AddMoment{});
-    screen.draw(2);
-    for (const char* field : {"form.name", "form.say"}) {
-      screen.app().ui().write(field, name);
-      screen.draw(3);
-    }
-    steer(cmd::ApplyEdit{});
-  }
+  void name_moment(const std::string& name) { steer(cmd::WriteNote{std::nullopt, name}); }
   // A copy, from the session.
   lab::Timeline timeline() {
     const lab::KeptSession session = screen.app().session();
@@ -207,15 +199,18 @@ struct RandomUser : Laboratory {
     for (std::uint32_t left = below(3); left > 0; --left) act();
   }
 
+  int notes_ = 0;
   void name_moment_and_act() {
     const lab::Timeline before = timeline();
-    name_moment("Look");
+    const std::string text = "Look " + std::to_string(++notes_);
+    name_moment(text);
     if (screen.app().ui().popup_is_open()) screen.key(ImGuiKey_Escape);
     if (below(2) == 0) act();
     const lab::Timeline after = timeline();
-    const std::size_t number = before.scenario().moments.size();
-    if (after.scenario().moments.size() > number)
-      REQUIRE(digest_at_moment(after, number) == before.digest());
+    const auto moments = after.scenario().moments;
+    const auto note = std::ranges::find(moments, text, &lab::NamedMoment::say);
+    if (note != moments.end())
+      REQUIRE(digest_at_moment(after, static_cast<std::size_t>(note - moments.begin())) == before.digest());
   }
 
   void use_branches() {

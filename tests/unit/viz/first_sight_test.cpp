@@ -237,13 +237,13 @@ TEST_SUITE("first sight") {
       visitor.wait(1);
       visitor.seconds_until([&] { return !visitor.frame().requests.front().open; });
       visitor.app().set_playing(false);
-      for (visitor.draw(3); visitor.has("deliver_next"); visitor.draw(2))
+      for (visitor.draw(3); visitor.frame().waiting.next; visitor.draw(2))
         visitor.app().seek(visitor.frame().time_us + 10'000);
       const std::uint64_t digest = visitor.frame().digest;
       for (const Mechanism& mechanism : kMechanisms) {
         INFO(size.x, " ", std::string(mechanism.control));
-        if (visitor.has("see")) visitor.click("see");
-        visitor.click((size.x < 900 ? "see." : "") + std::string(mechanism.control));
+        if (size.x < 900) visitor.click("try");
+        visitor.click((size.x < 900 ? "try." : "") + std::string(mechanism.control));
         const std::optional<Card>& card = visitor.app().workbench().chrome().card;
         const auto [harm, cure] = endings.at(mechanism.control);
         double seconds = visitor.seconds_until([&] { return card->harms; });

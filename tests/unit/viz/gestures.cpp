@@ -112,9 +112,14 @@ bool watch_replay(BrowserTab& tab) {
   constexpr int kMaxFrames = 200;
   Workbench& bench = tab.app().workbench();
   bench.playback().set_speed(static_cast<int>(kSpeeds.size()) - 1);
-  bench.playback().set_playing(!bench.chrome().card || bench.chrome().card->button != "Watch again");
-  for (int i = 0; i < kMaxFrames && bench.playback().playing(); ++i) tab.draw(1, Screen::kLongPictureS);
-  return !bench.playback().playing();
+  const auto has_ended = [&] {
+    return bench.chrome().card && bench.chrome().card->button == "Watch again";
+  };
+  for (int i = 0; i < kMaxFrames && !has_ended(); ++i) {
+    if (!bench.playback().playing()) bench.playback().play();  // it stops at each note
+    tab.draw(1, Screen::kLongPictureS);
+  }
+  return has_ended();
 }
 
 std::string check_shared_link(BrowserTab& tab) {

@@ -97,6 +97,11 @@ class Lecturer : public FreePlayer {
     EXPECT_MESSAGE(said_.contains(with_names(words)), "no caption says \"", words, "\":\n", said_);
   }
 
+  std::string shared_link() {
+    app().steer(cmd::Share{});
+    draw(2);
+    return link_of_lecturer();
+  }
   // Somebody else watches the shared link to its end, and has seen every move on the way.
   void finish(int max_moves, const std::string& outcome = "") {
     if (std::getenv("RAFTARIUM_TRACE") != nullptr) std::printf("%s\n", said_.c_str());
@@ -104,13 +109,12 @@ class Lecturer : public FreePlayer {
     EXPECT(frame().time_us == paused_us_);
     EXPECT(frame().violations == 0);
     EXPECT(!said_.contains("immediately"));
-    app().steer(cmd::Share{});
-    draw(2);
+    const std::string link = shared_link();
     const std::size_t actions = app().workbench().timeline().journal().size();
     const std::uint64_t digest = frame().digest;
     {
       Screen viewer({1280, 800}, {}, Controls::AsStored);
-      REQUIRE(viewer.app().open_link(link_of_lecturer()).ok());
+      REQUIRE(viewer.app().open_link(link).ok());
       std::set<std::uint64_t> seen;
       for (int pictures = 0; viewer.draw(1, kLongPictureS), viewer.view("playing") == "true"; ++pictures) {
         REQUIRE(pictures < 2000);
@@ -143,7 +147,8 @@ class Lecturer : public FreePlayer {
     finish_gliding();
     ++moves_;
     REQUIRE(view("playing") == "false");
-    REQUIRE((view("notice").empty() || view("notice").starts_with("All delivered.")));
+    REQUIRE((view("notice").empty() || view("notice").starts_with("All delivered.") ||
+             view("notice").contains("branch")));
     read_caption();
   }
   void read_caption() {

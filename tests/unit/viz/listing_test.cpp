@@ -152,7 +152,7 @@ TEST_SUITE("listing") {
       Listener screen(size);
       REQUIRE(screen.app().open("split_brain").ok());
       screen.play_until(1'200'000);
-      for (const char* tab : {"Space-time", "Disk\n", "Clients", "Metrics"}) {
+      for (const char* tab : {"Disk\n", "Clients", "Metrics"}) {
         EXPECT(screen.hears(Area::Dock, tab));
       }
       for (const DockTab& tab : kDockTabs) {
@@ -160,6 +160,10 @@ TEST_SUITE("listing") {
         screen.click(std::string("tab.") + tab.name);
         screen.expect_all_named();
       }
+      screen.app().look_as("stage=sequence");
+      screen.draw(3);
+      screen.expect_all_named();
+      EXPECT(screen.hears(Area::Stage, "S1: "));
       for (const char* button : {"scenarios", "branches", "help", "more.palette"}) {
         CAPTURE(button);
         screen.use("More");

@@ -246,6 +246,19 @@ TEST_SUITE("loading") {
     EXPECT(counted == 8);
   }
 
+  TEST_CASE("a call that cancels its loader, or destroys it, is the last one") {
+    for (const bool destroys : {false, true}) {
+      const FrameBudget frame{{}, 4};
+      auto loader = std::make_unique<RunLoader>(frame, raft::kNoLimit);
+      int counted = 0;
+      loader->add([](int& events) -> lab::Resumable<> { co_await count_to(10, events); }(counted));
+      loader->then([&] { destroys ? loader.reset() : loader->cancel(); });
+      loader->then([&] { counted = 300; });
+      while (loader && loader->is_busy()) REQUIRE(loader->advance().ok());
+      EXPECT(counted == 10);
+    }
+  }
+
   TEST_CASE("a call waits for the jobs that an earlier call has added") {
     const FrameBudget frame{{}, 4};
     RunLoader loader(frame, raft::kNoLimit);

@@ -64,7 +64,7 @@ TEST_SUITE("names") {
     NamedCluster lab;
     EXPECT(lab.words_in("member.2").contains("ams"));
     for (const char* tab :
-         {"tab.logs", "tab.space_time", "tab.disk", "tab.metrics", "tab.clients", "clients.stores"}) {
+         {"tab.logs", "stage.sequence", "tab.disk", "tab.metrics", "tab.clients", "clients.stores"}) {
       lab.click(tab);
       lab.expect_only_names(tab);
     }
@@ -163,7 +163,7 @@ TEST_SUITE("names") {
       for (const char* member : {"member.1", "member.2", "member.3"})
         EXPECT_FALSE(overlap(lab.region("cut.label"), lab.region(member)));
       EXPECT(lab.region("row.2").w < size.x / 3);
-      lab.click("tab.space_time");
+      lab.show_sequence();
       expect_short("line.2", 36);
       EXPECT(lab.read(Area::Stage).contains("availability-zone-b"));
     }

@@ -47,7 +47,7 @@ TEST_SUITE("palette") {
         EXPECT_MESSAGE(names.insert(line.name).second, line.name);
         EXPECT_FALSE(line.label.empty());
       }
-      for (const char* name : {"put", "heal_all", "play", "step", "back", "undo", "theme", "tab.space_time",
+      for (const char* name : {"put", "heal_all", "play", "step", "back", "undo", "theme", "sequence",
                                "select.5", "open.split_brain", "stop.two_leaders"}) {
         EXPECT_MESSAGE(names.count(name) == 1, name);
       }

@@ -280,7 +280,7 @@ std::string faults_as_video(Screen& screen, bool is_auto) {
   capture.to_us = std::min<std::int64_t>(timeline.now_us(), std::llround(kReplayS * capture.speed * 1e6));
   CaptureRenderer renderer(timeline.recording(false));
   capture.is_auto = is_auto;
-  renderer.plan(capture);
+  REQUIRE(renderer.plan(capture).ok());
   Ui ui(load_fonts());
   const Rect whole{0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
   ReplayViewer viewer(timeline.journal(), 1.0 / capture.rate, "capture.");

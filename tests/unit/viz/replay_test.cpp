@@ -49,12 +49,14 @@ struct ReplayScreen : Screen {
   std::string moment() const {
     return base::text(frame().time_us, ' ', frame().event, ' ', frame().digest);
   }
-  bool is_replaying() { return !app().workbench().activity().title().empty(); }
+  bool is_replaying() { return frame().is_replay; }
 };
 
 struct ReplaySender : ReplayScreen {
   explicit ReplaySender(SharedReplay& shared, std::int64_t time_us = kFirstActionUs)
       : ReplayScreen(shared, base::text("?scenario=first_election&v=8&paused&nonstop&t=", time_us)) {
+    app().workbench().timeline().set_notes({},
+                                           std::nullopt);  // a replay would stop at the scenario's moments
     draw(3);
   }
   void crash(std::uint64_t server) {
@@ -197,7 +199,7 @@ TEST_SUITE("replays") {
     sender.open_share_menu();
     sender.fill_in("Title of the replay", " ");
     sender.use("Copy link");
-    EXPECT(parts_of_link(shared.link).value("replay") == "Write x=2, crash S2, crash S3");
+    EXPECT(parts_of_link(shared.link).value("replay") == "Lost & found #2?");
   }
 
   TEST_CASE("a title is one short line, and a wrong start opens the shared moment") {
@@ -251,7 +253,7 @@ TEST_SUITE("replays") {
     EXPECT(shared.filmed.ends_with("&from=899000"));
     CaptureOptions capture{.from_us = 899'000, .to_us = 1'100'000};
     set_view(capture, shared.filmed);
-    EXPECT(capture.view == "v=8&t=1100000&paused&from=899000");
+    EXPECT(capture.view == "v=8&t=1100000&paused&replay=Write+x%3D2%2C+crash+S2&from=899000");
     for (CaptureOptions selected : {CaptureOptions{.target = "disk", .to_us = 1}, CaptureOptions{}}) {
       set_view(selected, shared.filmed);
       EXPECT(selected.view == shared.filmed);

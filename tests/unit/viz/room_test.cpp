@@ -103,6 +103,7 @@ TEST_SUITE("the stage in a room") {
     screen.app().set_playing(true);
     screen.play_until(2'200'000);
     screen.app().set_playing(false);
+    screen.click("moves.close");
     fit_to_window(screen, {1920, 1080});
     REQUIRE((screen.has("log.1.1") && screen.has("entry_signs")));
     expect_no_smaller_in_presentation(screen);

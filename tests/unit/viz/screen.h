@@ -52,6 +52,11 @@ class Screen {
     key(ImGuiKey_Escape);
     key(static_cast<ImGuiKey>(ImGuiKey_0 + static_cast<int>(id)));
   }
+  // A phone offers one arrangement after the other.
+  void show_sequence() {
+    if (!has("stage.sequence")) click("stage.rows");
+    click("stage.sequence");
+  }
   void click(const std::string& name, ImGuiMouseButton button = ImGuiMouseButton_Left);
   // Moves the pointer and clicks between two pictures, as on a slow machine.
   void quick_click(const std::string& name, ImGuiMouseButton button = ImGuiMouseButton_Left);

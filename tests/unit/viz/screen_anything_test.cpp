@@ -78,9 +78,13 @@ TEST_SUITE("anything") {
   TEST_CASE("the gestures of known faults pass") {
     for (
         const char* line :
-        {"load ?gallery | drop tests/released/eighth/submission.json | press card.leave | reload",
+        {"load ?scenario=new_cluster&t=2s&paused | key P | key Shift+R | press moves.edit.moment | "
+         "enter moves.note = Why? | key Shift+R | undo-redo | press stage.sequence | reload | press moves.move.1 | "
+         "press moves.edit.start | share | press moves.move.1.more | press move.delete | undo-redo | back | reload",
+         "load ?gallery | drop tests/released/eighth/submission.json | press card.leave | reload",
          "load ?answer=invent-attack&step=3 | press switch.8 | press card.show | press answer.laboratory | "
          "press answer.watch",
+         "load ?scenario=one_at_a_time&v=%00 | reload",
          "load ?answer=invent-terms&challenge&position=5",
          "load ?answer=invent-done | press card.hint | reload",
          "load ?scenario=first_election&set=split_vote&logs=1.1.2-1.1-1.3 | reload",

@@ -29,6 +29,7 @@ struct ClusterByChance : Screen {
   NodeId other() const { return NodeId(follower.value() == 1 ? 2 : 1); }
 
   void disk_menu(const std::string& row) {
+    click("tab.member");
     click("act.disk");
     click("menu.disk.rare");
     click("menu." + row);

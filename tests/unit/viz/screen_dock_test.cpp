@@ -62,13 +62,14 @@ TEST_SUITE("dock") {
 
   TEST_CASE("each tab shows its panel") {
     Dock dock;
-    dock.click("tab.space_time");
-    EXPECT(dock.view("tab") == "space_time");
-    EXPECT(dock.has("space_time"));
+    dock.click("stage.sequence");
+    EXPECT(dock.view("stage") == "sequence");
+    EXPECT(dock.has("sequence"));
     EXPECT(dock.has("line.5"));
+    dock.click("stage.ring");
     dock.click("tab.metrics");
     EXPECT(dock.has("metric.heartbeats"));
-    EXPECT_FALSE(dock.has("space_time"));
+    EXPECT_FALSE(dock.has("sequence"));
     EXPECT(dock.frame().disk_work.size() > 1);
     EXPECT(dock.frame().disk_work.back().syncs > 0);
     dock.key(ImGuiKey_P);
@@ -84,10 +85,10 @@ TEST_SUITE("dock") {
   }
 
   TEST_CASE(
-      "space-time diagram: the wheel zooms around the pointer, a drag moves, a click goes to the moment") {
+      "sequence diagram: the wheel zooms around the pointer, a drag moves, a click goes to the moment") {
     Dock dock;
-    dock.click("tab.space_time");
-    const Rect plot = dock.region("space_time");
+    dock.click("stage.sequence");
+    const Rect plot = dock.region("sequence");
     // Between two members' lines, half a second before the present.
     const Vec2 at{plot.x + plot.w * 0.06F, plot.y + 2};
     const std::int64_t before = dock.frame().time_us;
@@ -148,19 +149,19 @@ TEST_SUITE("dock") {
     EXPECT(first_in_sight() > last - 30);
   }
 
-  TEST_CASE("space-time diagram: the stage's keys with Shift zoom over four decades, and move") {
+  TEST_CASE("sequence diagram: the stage's keys with Shift zoom over four decades, and move") {
     Dock dock;
     const auto number = [&](const char* field) { return std::stod(dock.view(field)); };
     dock.key(ImGuiKey_PageUp, ImGuiMod_Shift);
     EXPECT(number("span_us") == 1'000'000);  // the diagram is not shown
-    dock.click("tab.space_time");
+    dock.click("stage.sequence");
     dock.key(ImGuiKey_PageUp, ImGuiMod_Shift);
     EXPECT(number("span_us") < 1'000'000);
     EXPECT(number("zoom") == 1);
     for (int i = 0; i < 30; ++i) dock.key(ImGuiKey_PageDown, ImGuiMod_Shift);
-    EXPECT(number("span_us") == SpaceTimeView::kMostSpanUs);
+    EXPECT(number("span_us") == SequenceView::kMostSpanUs);
     for (int i = 0; i < 40; ++i) dock.key(ImGuiKey_PageUp, ImGuiMod_Shift);
-    EXPECT(number("span_us") == SpaceTimeView::kLeastSpanUs);
+    EXPECT(number("span_us") == SequenceView::kLeastSpanUs);
     const auto now = static_cast<double>(dock.frame().time_us);
     EXPECT(number("from_us") < now);
     EXPECT(number("from_us") + number("span_us") > now);
@@ -168,7 +169,7 @@ TEST_SUITE("dock") {
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Ctrl, true);
     dock.key(ImGuiKey_LeftArrow, ImGuiMod_Shift);
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Ctrl, false);
-    EXPECT(number("from_us") == doctest::Approx(from - SpaceTimeView::kLeastSpanUs / 10));
+    EXPECT(number("from_us") == doctest::Approx(from - SequenceView::kLeastSpanUs / 10));
     EXPECT(dock.view("pan") == "[0,0]");  // the stage does not move
     EXPECT(static_cast<double>(dock.frame().time_us) == now);
   }
@@ -269,7 +270,7 @@ TEST_SUITE("dock") {
 
   TEST_CASE("narrow, every tab is there and shows its panel") {
     Dock dock({390, 664});
-    for (const char* tab : {"logs", "member", "story", "space_time", "clients", "metrics"}) {
+    for (const char* tab : {"logs", "member", "story", "moves", "clients", "metrics"}) {
       dock.click(std::string("tab.") + tab);
       EXPECT(dock.view("tab") == tab);
     }

@@ -10,7 +10,7 @@
 #include "support/test.h"
 #include "viz/actions/acts.h"
 #include "viz/actions/script_forms.h"
-#include "viz/panels/timeline/timeline_parts.h"
+#include "viz/frame/action_labels.h"
 
 namespace raftarium::viz {
 namespace {
@@ -138,12 +138,17 @@ TEST_SUITE("editing") {
     }
   }
 
-  TEST_CASE("a moment needs only a name") {
+  TEST_CASE("a note is typed into the list, and one that is too long stays there") {
     Editing screen;
-    screen.app().steer(cmd::AddMoment{});
-    screen.draw(3);
-    screen.enter("name", "Who voted?");
-    screen.click("form.do");
+    screen.command("add note", "edit.moment");
+    const std::string many(lab::kMaxMomentText + 1, 'a');
+    for (const std::string& text : {many, std::string("Who voted?")}) {
+      screen.app().ui().write("moves.note", text);
+      screen.draw(3);
+      screen.app().ui().press("moves.note");
+      screen.draw(4);
+      EXPECT(screen.has("moves.note") == (text == many));
+    }
     const auto moments = screen.app().workbench().timeline().scenario().moments;
     EXPECT(std::ranges::count_if(moments, [](const auto& one) { return one.say == "Who voted?"; }) == 1);
   }
@@ -169,9 +174,14 @@ TEST_SUITE("editing") {
   TEST_CASE("the keyboard reaches an action through the list, and deletes it") {
     Editing editing;
     editing.command("edit scenario delete", "edit.list");
-    for (const char* name : {"script.action.1", "form.delete"}) {
-      for (int i = 0; i < 12 && editing.view("focus") != name; ++i) editing.key(ImGuiKey_Tab);
+    const auto tab_to = [&](const char* name) {
+      for (int i = 0; i < 90 && editing.view("focus") != name; ++i) editing.key(ImGuiKey_Tab);
       REQUIRE(editing.view("focus") == name);
+    };
+    tab_to("moves");
+    editing.key(ImGuiKey_DownArrow);
+    for (const char* name : {"moves.move.2.more", "move.delete"}) {
+      tab_to(name);
       editing.key(ImGuiKey_Enter);
       editing.draw(4);
     }
@@ -211,13 +221,12 @@ TEST_SUITE("editing") {
     }
   }
 
-  TEST_CASE("a moment is named, even after the scenario's end, and deleted; the title names the file") {
+  TEST_CASE("a note is added, even after the scenario's end, and deleted; the title names the file") {
     Editing editing;
     editing.go_to(2'500'000);
-    editing.command("moment name text", "edit.moment");
-    editing.enter("name", "Calm");
-    editing.enter("say", "Two servers are left.");
-    editing.press_on("form.do");
+    editing.command("add note", "edit.moment");
+    editing.type("Two servers are left.");
+    editing.key(ImGuiKey_Enter);
     editing.command("title description", "edit.heading");
     editing.enter("title", "Week 3: a crash");
     editing.press_on("form.do");
@@ -228,8 +237,8 @@ TEST_SUITE("editing") {
     EXPECT(saved.moments[0].at_us == 2'500'000);
     EXPECT(saved.moments[0].say == "Two servers are left.");
     editing.command("edit scenario delete", "edit.list");
-    editing.press_on("script.moment.0");
-    editing.press_on("form.delete");
+    editing.press_on("moves.note.1.more");
+    editing.press_on("move.delete");
     EXPECT(editing.saved().moments.empty());
   }
 

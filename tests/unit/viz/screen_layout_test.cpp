@@ -248,8 +248,8 @@ TEST_SUITE("layout") {
       screen.click("more");
       screen.click("more.palette");
       screen.type("space-time");
-      screen.click("palette.tab.space_time");
-      EXPECT(screen.has("tab.logs"));
+      screen.click("palette.sequence");
+      EXPECT(screen.has("sequence"));
     }
   }
 

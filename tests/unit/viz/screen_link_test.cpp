@@ -129,6 +129,8 @@ TEST_SUITE("links") {
     screen.key(last_leads ? ImGuiKey_4 : ImGuiKey_5);
     screen.key(ImGuiKey_C);
     screen.key(ImGuiKey_P);
+    // Directly after a move, its caption takes the place of the card.
+    screen.app().seek(screen.frame().time_us + 1000);
     screen.share();
     for (const char* button : {"card.next", "card.hint"}) {
       Screen friends;

@@ -188,13 +188,13 @@ TEST_SUITE("look") {
     Screen screen(kLookDesk);
     REQUIRE(screen.app().open("first_election").ok());
     screen.play_until(700'000);
-    screen.click("tab.space_time");
-    EXPECT_FALSE(screen.has("space_time.chosen"));
+    screen.click("stage.sequence");
+    EXPECT_FALSE(screen.has("sequence.chosen"));
     screen.key(ImGuiKey_N);
     screen.draw(3);
     REQUIRE(screen.view("message") != "0");
-    REQUIRE(screen.has("space_time.chosen"));
-    EXPECT(overlap(screen.region("space_time.chosen"), screen.region("space_time")));
+    REQUIRE(screen.has("sequence.chosen"));
+    EXPECT(overlap(screen.region("sequence.chosen"), screen.region("sequence")));
   }
 
   TEST_CASE("a waiting request is marked on the stage, and a click shows it in full") {

@@ -177,8 +177,8 @@ TEST_SUITE("pointer") {
 
   TEST_CASE("a drag of the timeline, the speed or the diagram counts even if no picture was drawn") {
     ClusterUnderPointer cluster;
-    cluster.click("tab.space_time");
-    const Rect plot = cluster.region("space_time");
+    cluster.click("stage.sequence");
+    const Rect plot = cluster.region("sequence");
     const Vec2 top{plot.center().x, plot.y + 2};
     cluster.move(top);
     cluster.wheel(4);

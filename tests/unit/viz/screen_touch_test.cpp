@@ -102,10 +102,15 @@ TEST_SUITE("touch") {
     walk.look();
     const auto dock = [&] { return telephone.region("panel.dock").center(); };
     for (const char* tab :
-         {"logs", "member", "story", "rules", "space_time", "disk", "clients", "metrics"}) {
+         {"logs", "member", "story", "rules", "moves", "disk", "clients", "metrics"}) {
       telephone.click(std::string("tab.") + tab);
       walk.scroll(dock());
     }
+    telephone.app().workbench().selection().close_dock();
+    telephone.draw(3);
+    telephone.show_sequence();
+    walk.look();
+    telephone.click("stage.ring");
     telephone.app().steer(cmd::ShowCode{"vote"});
     telephone.draw(3);
     walk.scroll(dock());
@@ -193,7 +198,7 @@ TEST_SUITE("touch") {
          {"act",   "branch",   "branches",  "client",     "clients",  "comparison", "cut",
           "disk",  "form",     "help",      "line",       "link",     "log",        "member",
           "menu",  "message",  "more",      "overview",   "palette",  "safety",     "request",
-          "row",   "scenario", "scenarios", "space_time", "speed",    "stage",      "store",
+          "row",   "scenario", "scenarios", "sequence", "moves", "speed",    "stage",      "store",
           "story", "setting",  "settings",  "tab",        "timeline", "transport"}) {
       EXPECT_MESSAGE(kinds.count(kind) == 1, kind, " was not seen");
     }

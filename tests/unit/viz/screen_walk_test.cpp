@@ -135,6 +135,8 @@ TEST_SUITE("walking") {
     walker.choose(1);
     EXPECT(find_link(walker.frame(), NodeId(2), NodeId(3))->latency_min_us == 100'000);
     // The inspector has the same acts, each with its own Tab stop.
+    walker.tab_to("tab.member");
+    walker.key(ImGuiKey_Enter);
     walker.tab_to("act.link.clog");
     walker.key(ImGuiKey_Enter);
     EXPECT(find_link(walker.frame(), NodeId(2), NodeId(3))->clogged);
@@ -323,9 +325,9 @@ TEST_SUITE("walking") {
     EXPECT(walker.has("menu.crash"));
     walker.key(ImGuiKey_Escape);
     EXPECT(walker.view("focus") == "logs");
-    walker.click("tab.space_time");
+    walker.click("stage.sequence");
     walker.move({0, 0});  // the pointer would choose a moment of its own
-    walker.tab_to("space_time");
+    walker.tab_to("sequence");
     walker.key(ImGuiKey_UpArrow);
     EXPECT(walker.message() == walker.frame().trace.back().id);
     EXPECT(std::stoul(walker.view("led_to")) > 5);

@@ -234,6 +234,7 @@ TEST_SUITE("the first visit") {
       visitor.app().act(about(sim::Command::Kind::Crash, raft::NodeId(crashed)));
       visitor.draw();
       visitor.app().seek(4'000'000);
+      visitor.app().workbench().selection().moves.has_opened = true;  // or the list would narrow the stage
       visitor.draw(3);
       const auto seats = [&] {
         std::vector<Rect> all;

@@ -143,8 +143,8 @@ TEST_SUITE("the world through the interface") {
     EXPECT_FALSE(Cluster().has("export"));  // the host cannot save files
     Saved saved;
     Cluster cluster(saving(saved));
-    cluster.click("tab.space_time");
-    cluster.click("space_time.export");
+    cluster.click("stage.sequence");
+    cluster.click("sequence.export");
     EXPECT(saved.name == "first_election.svg");
     EXPECT(saved.text.rfind("<svg", 0) == 0);
     EXPECT(cluster.view("notice") == "Saved somewhere");

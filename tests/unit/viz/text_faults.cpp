@@ -192,6 +192,8 @@ std::vector<std::string> line_faults(const std::vector<NotedText>& texts,
       0.8F / 1.2F;  // of its region's width: the circle inside a candidate's diamond
   // Pop-ups, tooltips and notices may hide anything, and their own lines cannot be told from the stage's.
   if (std::ranges::any_of(texts, [](const NotedText& text) { return is_floating(text.list); })) return {};
+  // The sequence diagram has its labels on opaque plates, above its lines.
+  if (regions.find("sequence") != nullptr) return {};
   std::vector<Rect> stages;
   std::vector<Rect> badges;  // they lie on their servers
   std::vector<Rect> cells;

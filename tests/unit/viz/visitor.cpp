@@ -303,6 +303,13 @@ Gestures Visitor::arrive() {
   const char* preferences = any_of(std::array{"", "", "reduced-motion", "screen-reader"});
   if (*preferences != '\0') gestures.push_back(base::text("prefer ", preferences));
   if (below(3) == 0) gestures.emplace_back("load-slowly");
+  if (below(8) ==
+      0) {  // few visits would come to the list of moves, its notes and the diagram by themselves
+    gestures.append_range(gestures_in(
+        "load ?scenario=new_cluster&t=2s&paused | key P | key Shift+R | key Shift+R | key Shift+M"));
+    if (below(2) == 0) gestures.emplace_back("press stage.sequence");
+    return gestures;
+  }
   const std::string address = any_address();
   gestures.push_back("load " + (below(3) == 0 ? edited_address(address, link_edits(address)) : address));
   if (below(6) == 0) gestures.push_back(any_file());

@@ -36,6 +36,9 @@ TEST_SUITE("waiting messages") {
           lecturer.at_client_message("request", 0, "deliver");
           EXPECT(dots() == 0);
           lecturer.at_server(rival, "timeout");
+          EXPECT(dots() <= 1);
+          if (lecturer.has("moves.close")) lecturer.click("moves.close");
+          lecturer.finish_gliding();
           EXPECT(dots() <= (size.x < 400 ? 1 : 0));
           // The heartbeat before it has become stale, and waits too.
           if (rival > 1)
@@ -61,7 +64,7 @@ TEST_SUITE("waiting messages") {
     }
   }
 
-  TEST_CASE("the pointer or the focus on Deliver the next marks the message that it will deliver") {
+  TEST_CASE("the pointer or the focus on Deliver next marks the message that it will deliver") {
     for (const char* dialect : kBothDialects) {
       CAPTURE(dialect);
       Lecturer lecturer(dialect);

@@ -54,6 +54,8 @@ class Activity : public FrameFilter {
 
   // Lets the cluster run up to `to_us`, or up to an earlier moment at which there is something to say.
   virtual void play(std::int64_t to_us) = 0;
+  // Playback has made a move by hand, which play() knows nothing of.
+  virtual void replayed_move(const lab::Instant& /*before*/) {}
   // The time at which play() will stop, so that automatic speed hurries there through a quiet stretch. 0: none.
   virtual std::int64_t stop_us() const { return 0; }
   // Goes to the next or previous moment that has an explanation.

@@ -50,6 +50,7 @@ void AnswerActivity::end() {
   if (search_progress_) host_.search("");
   StepPlayer::end();
   bench().selection().stage.rows = had_rows_;
+  bench().selection().stage.sequence = false;
 }
 
 const lab::Answer* AnswerActivity::board_before() const {

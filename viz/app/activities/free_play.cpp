@@ -35,6 +35,10 @@ void FreePlay::play(std::int64_t to_us) {
   }
 }
 
+void FreePlay::replayed_move(const lab::Instant& before) {
+  if (const auto moment = timeline().moment_since(before); moment && stops_at_moments()) stop_at(*moment);
+}
+
 // Goes one step at a time and simulates nothing beyond a pause. Otherwise the pause would lie in the past, and acting
 // there would start a branch.
 bool FreePlay::run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool slow_motion) {
@@ -108,8 +112,10 @@ void FreePlay::stop_at(const lab::MomentPlace& moment) {
   const lab::NamedMoment& named = timeline().scenario().moments[moment.number];
   const std::size_t count = timeline().scenario().moments.size();
   Card card;
-  card.title = named.name;
-  if (timeline().is_outdated(moment)) {
+  card.title = lab::heading_of(named);
+  if (named.name.empty()) {
+    card.keeps_caption = true;
+  } else if (timeline().is_outdated(moment)) {
     card.text.push_back({{{text::kOutdatedCaption, lab::Phrase::Face::Strong}}});
   } else {
     card.line = named.name;
@@ -141,6 +147,7 @@ void FreePlay::next_moment() {
   lab::Timeline& cluster = timeline();
   const std::int64_t end_us = cluster.scenario().end_us();
   const lab::Instant here = cluster.instant();
+  const lab::Position position = cluster.position();
   const std::vector<lab::MomentPlace>& places = cluster.moments();
   // A triggered moment may never come. A copy finds that out, so that the branch stays as it is.
   lab::Run ahead = cluster.run();
@@ -153,8 +160,7 @@ void FreePlay::next_moment() {
   while (cluster.now_us() < until_us || (cluster.instant().ahead != 0 && cluster.has_more_now())) {
     if (run_to_pause(until_us, kStopAtMoment, false)) return;
   }
-  cluster.seek_event(here.event);
-  cluster.seek_time(here.time_us);
+  cluster.seek(position);
   bench().say(text::kLastMoment, false);
 }
 
@@ -223,7 +229,7 @@ void FreePlay::run_up_to_next_moment() {
     timeline().seek_time(first.time_us - timeout_us / 2);
     bench().source().rebuild();
   }
-  bench().say(kWatchFor + scenario.moments[first.number].name + "”." +
+  bench().say(kWatchFor + lab::heading_of(scenario.moments[first.number]) + "”." +
                   (skips ? " The timeline has what was skipped." : ""),
               false);
   bench().playback().aim_at(timeline(), first.time_us, kRunUpS);

@@ -16,6 +16,7 @@ class FreePlay : public Activity {
   void greet(const std::string& summary) override;
   void hint() override;
   void play(std::int64_t to_us) override;
+  void replayed_move(const lab::Instant& before) override;
   void next_moment() override;
   void previous_moment() override;
   void begin_picture(double real_s) override;
@@ -25,14 +26,17 @@ class FreePlay : public Activity {
     return {allows_edits() ? SettingsAccess::Kind::All : SettingsAccess::Kind::Locked};
   }
 
+ protected:
+  void stop_at(const lab::MomentPlace& moment);
+  void follow_stop();
+  bool is_at_stop() const { return stop_.has_value(); }
+
  private:
   bool stops_at_moments() const { return (bench().chrome().breakpoints & kStopAtMoment) != 0; }
   // Both return true if time has stopped or slowed down.
   bool run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool slow_motion);
   bool stop_at_mark(const lab::Mark& mark, std::uint32_t breakpoints);
-  void stop_at(const lab::MomentPlace& moment);
   void run_up_to_next_moment();
-  void follow_stop();
   void follow_known_bugs();
   bool has_known_bug_to_name() const;
   bool shows_known_bugs() const;

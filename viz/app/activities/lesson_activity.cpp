@@ -183,6 +183,7 @@ void LessonActivity::arrange_screen() {
     selection.tab = tab.tab;
   }
   selection.dock.is_open = sight.dock;
+  selection.stage.sequence = state_of(kSequenceAsTab, steps, at_ + 1) > 0;
   const int signs = state_of("signs", steps, at_ + 1);
   selection.guide.plain = signs < 0 || (signs == 0 && state_of("signs", steps, steps.size()) != 0);
   selection.guide.votes = shows("votes");

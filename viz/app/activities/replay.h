@@ -1,6 +1,7 @@
 #pragma once
-// Replay: a shared run plays by itself, from just before its first action up to the moment at which it was shared. It
-// gives way to free play as soon as the viewer acts, changes the document, or goes past that moment.
+// Replay: a shared run plays by itself, from its start or its first action up to the position at which it was shared.
+// It stops at each note, and gives way to free play as soon as the viewer acts, changes the document, or goes past that
+// moment.
 
 #include <optional>
 #include <string>
@@ -12,11 +13,9 @@ namespace raftarium::viz {
 
 class Replay : public FreePlay {
  public:
-  // `end`: the shared moment. Several actions may have its time, so its event counts too.
-  Replay(Workbench& bench, ReplayLink link, lab::Instant end)
+  Replay(Workbench& bench, ReplayLink link, const lab::Position& end)
       : FreePlay(bench), link_(std::move(link)), end_(end) {}
 
-  std::string title() const override { return link_.title; }
   void trim(Frame& frame) const override;
   void begin() override;
   void next() override;
@@ -31,14 +30,13 @@ class Replay : public FreePlay {
 
  private:
   void restart();
-  void seek_end();
   void stop_at_end();
   bool has_reached_end() const;
   bool is_past_end() const;
   bool shows_end() const;
 
   ReplayLink link_;
-  lab::Instant end_;
+  lab::Position end_;
   lab::BranchId branch_ = 0;
   std::uint64_t end_card_ = 0;  // id of the last card that was shown at the end; 0: none
 };

@@ -5,6 +5,7 @@ namespace raftarium::viz {
 void TakenOver::begin() {
   Selection& selection = bench().selection();
   selection.guide.is_taken_over = true;
+  selection.guide.taken_question = step_->answer->question;
   selection.answer.reset();
   selection.close_side();
   selection.tab = Tab::Logs;

@@ -45,6 +45,8 @@ const std::vector<std::string>& ChangedSettings::follow(
         lab::setting_text(*now, setting.name, one.server) != lab::setting_text(kFirst, setting.name))
       add(setting);
   }
+  if (!is_built_in && lab::setting_text(*now, "dialect") != lab::setting_text(kFirst, "dialect"))
+    add(*lab::setting_named("dialect"));
   return names_;
 }
 

@@ -235,14 +235,14 @@ base::Status Opener::open_scenario(const classroom::Content& content) {
   sessions_.open(content.name, std::move(runs->shown));
   if (content.link.empty()) return {};
   const lab::Scenario& shared = bench_.timeline().scenario();
-  begin_replay(parts, {shared.end_us(),
-                       shared.recording.value_or(lab::Recording()).events.value_or(raft::kNoLimit)});
+  const lab::Recording recorded = shared.recording.value_or(lab::Recording());
+  begin_replay(parts, {shared.end_us(), recorded.events.value_or(raft::kNoLimit), recorded.is_at_event});
   show_moment(content.link);
   return {};
 }
 
 // A reload adds the viewer's time to the link. If that is past the end, they have taken over.
-void Opener::begin_replay(const LinkParts& parts, lab::Instant end) {
+void Opener::begin_replay(const LinkParts& parts, const lab::Position& end) {
   if (const auto time_us = parts.time_us(); !parts.has("replay") || (time_us && *time_us > end.time_us))
     return;
   auto replay = replay_in_link(parts);
@@ -341,9 +341,9 @@ void Opener::show_moment(const std::string& link) {
 }
 
 void Opener::seek_as_linked(const std::string& link) {
-  const auto time_us = parts_of_link(link).time_us();
-  if (time_us) bench_.seek(*time_us);
-  if (!time_us) bench_.say(time_us.error().message, true);
+  const auto position = position_in_link(parts_of_link(link));
+  if (position) bench_.seek(*position);
+  if (!position) bench_.say(position.error().message, true);
 }
 
 Opener::Job Opener::open_document(const classroom::Content& content) {
@@ -360,7 +360,7 @@ Opener::Job Opener::open_document(const classroom::Content& content) {
     bench_.notices().report(answers_.show(origin->id));
   }
   const LinkParts parts = parts_of_link(content.link);
-  begin_replay(parts, bench_.timeline().instant());
+  begin_replay(parts, bench_.timeline().position());
   if (parts.has("answer")) bench_.notices().report(answers_.show(parts.value("answer")));
   bench_.notices().report(look_as_linked(parts.query, bench_.screen().frame(), bench_.selection()));
   co_return base::Status();

@@ -83,7 +83,7 @@ class Opener {
  private:
   Job open_visited(const classroom::Content& content, const HistoryEntry& entry);
   void set_modes(const lab::LinkParts& parts);
-  void begin_replay(const lab::LinkParts& parts, lab::Instant end);
+  void begin_replay(const lab::LinkParts& parts, const lab::Position& end);
   void show_moment(const std::string& link);
   void open_dialog_link(const std::string& link);
   base::Status open_cluster_link(const std::string& link);

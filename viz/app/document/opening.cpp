@@ -22,7 +22,7 @@ base::Status Opening::begin(lab::Resumable<base::Status> job) {
 
 void Opening::advance(double real_s) {
   waited_s_ += real_s;
-  static_cast<void>(loader_.advance());  // it has no budget
+  static_cast<void>(loader_.advance([this]() -> RunLoader& { return loader_; }));  // it has no budget
 }
 
 void Opening::cancel() {

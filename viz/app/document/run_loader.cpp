@@ -31,7 +31,7 @@ void RunLoader::then(std::function<void()> call, const char* otherwise) {
   calls_.push_back(std::move(call));
 }
 
-base::Status RunLoader::advance() {
+base::Status RunLoader::advance(const std::function<RunLoader&()>& successor) {
   if (budget_.is_spent()) {
     cancel();
     return base::Error{budget_.refusal()};
@@ -41,7 +41,11 @@ base::Status RunLoader::advance() {
   is_running_ = false;
   if (std::exchange(is_cancelled_, false)) cancel();
   if (is_busy()) return {};
-  for (std::function<void()>& call : std::exchange(calls_, {})) then(std::move(call));
+  const std::weak_ptr<bool> uncancelled = uncancelled_;
+  for (std::function<void()>& call : std::exchange(calls_, {})) {
+    if (uncancelled.expired() && !successor) break;
+    (uncancelled.expired() ? successor() : *this).then(std::move(call));
+  }
   return {};
 }
 
@@ -59,6 +63,7 @@ void RunLoader::cancel() {
   jobs_.clear();
   added_.clear();
   calls_.clear();
+  uncancelled_ = std::make_shared<bool>();
 }
 
 }  // namespace raftarium::viz

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <memory>
 #include <vector>
 
 #include "base/function_ref.h"
@@ -34,10 +35,11 @@ class RunLoader {
   // Jobs are done in order. One that is added by a job comes directly after that.
   void add(lab::Resumable<> job);
   // Calls it when the jobs are done, or at once if there are none. If they are dropped, dropped() says `otherwise`.
-  // A call is no job, so it may add jobs, or end the loader's owner.
+  // A call is no job, so it may add jobs. It may also cancel the loader or end its owner: see advance().
   void then(std::function<void()> call, const char* otherwise = "");
-  // Does the next part. The error says that the budget is spent, and that all jobs were dropped.
-  base::Status advance();
+  // Does the next part. The error says that the budget is spent, and that all jobs were dropped. After a call
+  // that has cancelled or destroyed this loader, the remaining calls go to `successor`, or are dropped without one.
+  base::Status advance(const std::function<RunLoader&()>& successor = {});
   // Drops the jobs and the calls. A job that is running goes on only until it pauses.
   void cancel();
   const char* dropped() const { return otherwise_; }
@@ -52,6 +54,7 @@ class RunLoader {
   std::deque<lab::Resumable<>> jobs_;
   std::deque<lab::Resumable<>> added_;  // by the job that is running
   std::vector<std::function<void()>> calls_;
+  std::shared_ptr<bool> uncancelled_ = std::make_shared<bool>();  // advance() sees it expire during a call
   const char* otherwise_ = "";
   bool is_running_ = false;
   bool is_cancelled_ = false;      // while a job is running

@@ -97,7 +97,7 @@ void SessionManager::put(bool is_over, bool even_untouched) {
   if (place_.number == 0 && !even_untouched && (is_in_link || !has_work())) {
     if (host_.unkept && !bench_.is_led())
       host_.unkept(moment_in_link(now.scenario.cluster.version,
-                                  bench_.source().seek_target_us().value_or(bench_.timeline().now_us()),
+                                  bench_.source().seek_target().value_or(bench_.timeline().position()),
                                   now.playing, bench_.selection()));
     return;
   }

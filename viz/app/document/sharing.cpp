@@ -21,8 +21,17 @@ namespace raftarium::viz {
 
 std::string Sharing::moment() const {
   const lab::Timeline& timeline = bench_.timeline();
-  return moment_in_link(timeline.scenario().cluster.version, timeline.now_us(), bench_.playback().playing(),
-                        bench_.selection());
+  return moment_in_link(timeline.scenario().cluster.version, timeline.position(),
+                        bench_.playback().playing(), bench_.selection());
+}
+
+// A run has one title, so one that is typed in the Share menu renames it.
+void Sharing::keep_typed_title() {
+  ShareState& menu = bench_.selection().share;
+  const std::string typed = replay_title(menu.title);
+  if (typed.empty() || menu.title == menu.suggested || bench_.is_led() || !replay_to_share(bench_)) return;
+  bench_.rename(typed);
+  menu = {typed, typed};
 }
 
 std::optional<ReplayLink> Sharing::replay() const {
@@ -32,6 +41,22 @@ std::optional<ReplayLink> Sharing::replay() const {
       replay && !typed.empty() && menu.title != menu.suggested)
     replay->title = typed;
   return replay;
+}
+
+// A run that ends with a move has its range in moves.
+std::string Sharing::moment_to_film(const lab::Timeline& run,
+                                    const std::optional<ReplayLink>& story) const {
+  lab::Position position = run.position();
+  position.is_at_event = position.is_at_event || run.place();
+  std::string query = moment_in_link(run.scenario().cluster.version, position, false, bench_.selection());
+  if (!story) return query;
+  query += base::text("&replay=", base::query_encoded(story->title), "&from=", story->from_us);
+  const auto moves = run.moves();
+  const int last = moves->number_at(position.event);
+  if (last == 0 || moves->columns.empty() || moves->after_move(last) != position) return query;
+  int first = 1;
+  while (!moves->start && first < last && moves->after_move(first)->time_us < story->from_us) ++first;
+  return base::text(query, "&range=", first, '-', last);
 }
 
 // The part of a query that opens the second run, or an empty text if there is none.
@@ -201,6 +226,7 @@ void Sharing::tell_changes() {
 
 void Sharing::share(bool is_moment) {
   if (!host_.share) return;
+  keep_typed_title();
   const std::optional<ReplayLink> story = replay();
   if (bench_.is_led() && bench_.view() != View::Measure && !story)
     return share_task(bench_.activity().position_to_share());
@@ -231,7 +257,7 @@ base::Status Sharing::share_exercise(const cmd::ShareExercise& exercise) {
 
 base::Result<std::string> Sharing::file_of(const std::string& word) {
   if (word == "table") return tables::to_text(views_.editor().table().table) + '\n';
-  if (word != "branches") return export_text(bench_.timeline(), word, bench_.selection().space_time);
+  if (word != "branches") return export_text(bench_.timeline(), word, bench_.selection().sequence);
   std::string text = lab::to_json(sessions_.session());
   if (const auto read = lab::read_session(bench_.chrome().scenario, text); !read)
     return base::Error{"Not saved, because the file could not be opened again: " + read.error().message};
@@ -249,6 +275,7 @@ std::string Sharing::file_stem() const {
 }
 
 void Sharing::export_file(const std::string& word) {
+  keep_typed_title();
   const std::string name = file_stem();
   if (bench_.activity().has_secrets())
     return bench_.say("Finish this first. The file would give it away.", false);
@@ -264,10 +291,8 @@ void Sharing::export_file(const std::string& word) {
     const SideBySide* runs = bench_.side_by_side();
     lab::Timeline& a =
         runs != nullptr && runs->other_is_a() ? bench_.runs()->change_other() : bench_.timeline();
-    const std::string event = a.place() ? "&event=" + std::to_string(a.event_count()) : "";
     const std::optional<ReplayLink> story = replay();
-    const std::string from = story ? "&from=" + std::to_string(story->from_us) : "";
-    if (word == "film") return host_.film(name, whole_branch(a), moment() + event + from + *compared);
+    if (word == "film") return host_.film(name, whole_branch(a), moment_to_film(a, story) + *compared);
     const auto link = link_of_cluster(a, false, *compared);
     if (!link) return bench_.say(link.error().message, true);
     return host_.embed(story ? as_replay(link->text, *story) : link->text);

@@ -50,7 +50,9 @@ class Sharing {
   std::string file_stem() const;
   void share_task(const Activity::SharedPosition& position);
   void follow_task_set();
+  void keep_typed_title();
   std::optional<ReplayLink> replay() const;
+  std::string moment_to_film(const lab::Timeline& run, const std::optional<ReplayLink>& story) const;
   std::string moment() const;
   base::Result<std::string> comparison() const;
 

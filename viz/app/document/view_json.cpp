@@ -4,6 +4,7 @@
 
 #include "json/json_writer.h"
 #include "viz/actions/answer_card.h"
+#include "viz/actions/link_view.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
@@ -35,18 +36,18 @@ std::string view_json(const Workbench& bench, const Appearance& appearance, cons
   json.field("request", selection.request.value_or(0));
   json.field("story_line", selection.story.line.value_or(frame.story.size()));
   json.field("entry", selection.entry.value_or(raft::Index()).value());
-  json.field("stage", selection.stage.rows ? "rows" : "ring");
+  json.field("stage", arrangement_name(selection.stage));
   json.field("zoom", selection.stage.zoom).field("settled", settled);
   json.field("dock_open", selection.dock.is_shown);
   json.field("dock_high", selection.dock.high).field("presenting", selection.presenting);
   json.field("blank", selection.blank).field("pointed", selection.pointed.value_or(raft::kNone).value());
   json.field("pointed_entry", selection.pointed_entry.value_or(raft::Index()).value());
   json.field("drawn", pacer.is_drawn(frame.version)).field("rules", selection.story.names_rules);
-  json.field("span_us", selection.space_time.span_us).field("from_us", selection.space_time.from_us);
+  json.field("span_us", selection.sequence.span_us).field("from_us", selection.sequence.from_us);
   json.key("led_to")
-      .value(selection.space_time.causes.past)
+      .value(selection.sequence.causes.past)
       .key("follow")
-      .value(selection.space_time.causes.future);
+      .value(selection.sequence.causes.future);
   json.key("pan").open('[').value(selection.stage.pan.x).value(selection.stage.pan.y).close(']');
   json.field("view", view_info(chrome.view).name).field("compares", chrome.view == View::Compare);
   json.field("experiment", chrome.view == View::Measure).field("table", chrome.view == View::Logs);

@@ -63,6 +63,7 @@ void Workbench::clear() {
   Selection fresh;
   fresh.tab = old.tab;
   fresh.stage.rows = old.stage.rows;
+  fresh.stage.sequence = old.stage.sequence;
   fresh.dock.high = old.dock.high;
   fresh.dock.is_open = old.dock.is_open;
   fresh.presenting = old.presenting;
@@ -86,9 +87,12 @@ void Workbench::load(const std::string& name, lab::Timeline begun, bool built_in
   if (const auto warning = lab::warning_about(timeline().scenario()); !warning.empty()) say(warning, true);
   if (const auto& recording = timeline().scenario().recording) {
     // The recording opens at the moment at which it was shared.
-    seek(recording->at_us);
     playback().pause();
+    seek(recording->at_us);
     if (!is_seeking()) compare_with_recording();
+  } else if (timeline().scenario().start) {
+    seek_start_of_replay(timeline(), 0, {lab::kMaxDurationUs});
+    playback().play();
   } else {
     playback().play();
   }
@@ -235,7 +239,7 @@ void Workbench::end_comparison() {
 
 // Each run keeps what was selected and arranged on its stage.
 void Workbench::focus_other_run() {
-  const std::optional<std::int64_t> target_us = source_.seek_target_us();
+  const std::optional<lab::Position> target = source_.seek_target();
   runs_->swap_with(timeline());
   source_.rebuild();
   Selection& current = selection();
@@ -249,7 +253,7 @@ void Workbench::focus_other_run() {
   fresh.chosen = true;
   fresh.stage = std::exchange(current.stage, other.stage);
   other = std::move(fresh);
-  if (target_us) seek(*target_us);
+  if (target) seek(target->time_us);
   note_change();
 }
 
@@ -303,15 +307,18 @@ void Workbench::show(std::optional<Card> card) {
   pacer_.invalidate();
 }
 
-bool Workbench::carry_out(const sim::Command& command) {
+bool Workbench::carry_out(const sim::Command& command, lab::Press press) {
   std::string refusal = activity_->refusal(command);
-  if (refusal.empty() && source_.check(command)) activity_->will_act(command);
+  const bool is_possible = refusal.empty() && source_.check(command);
+  if (is_possible) activity_->will_act(command);
   const lab::BranchId before = timeline().branch();
+  if (is_possible && activity_->allows_edits()) leave_scripted_moves();
   using Act = sim::Command::Kind;
   const bool hits_leader =
       command.node == timeline().world().leader() &&
       (command.kind == Act::Crash || command.kind == Act::Pause || command.kind == Act::Isolate);
-  const base::Status done = refusal.empty() ? screen_.act(command) : base::Error{std::move(refusal)};
+  const base::Status done = refusal.empty() ? source_.act(command, press) : base::Error{std::move(refusal)};
+  screen_.note_act(command, done.ok());
   if (!done && selection().form) {
     selection().form->error = done.error().message;
     open_popup("form");
@@ -325,8 +332,42 @@ bool Workbench::carry_out(const sim::Command& command) {
   if (hits_leader && !is_led() && lab::has_staged_timers(timeline().scenario().cluster))
     say("This run's election timers take 10 s or more. To start an election now, choose Time out in a server's menu.",
         false);
-  if (command.kind == Act::TearWrite) carry_out(next_put(screen_.frame(), raft::kNone));
+  if (command.kind == Act::TearWrite) carry_out(next_put(screen_.frame(), raft::kNone), lab::Press::Same);
   return true;
+}
+
+// Later moves of a file, or of an edited list, were made for another situation. Like the user's own, they stay on the
+// old branch.
+void Workbench::leave_scripted_moves() {
+  if (runs_ || timeline().scenario().actions.empty()) return;
+  const auto moves = timeline().moves();
+  for (std::size_t at = moves->made_by(timeline().event_count()); at < moves->order.size(); ++at) {
+    const lab::ActionMark& mark = moves->action(at);
+    if (mark.is_recorded || !mark.action.skip.empty() || !sim::is_move(mark.action.command)) continue;
+    timeline().cancel_script(true);
+    source_.rebuild();
+    screen_.frame();
+    return;
+  }
+}
+
+// Only then can the list say which of them still fit.
+void Workbench::play_scripted_moves() {
+  constexpr std::uint64_t kMaxSteps = 5 * kStepsPerFrame;
+  const std::vector<lab::Action>& actions = timeline().scenario().actions;
+  const auto last = std::ranges::find_if(actions.rbegin(), actions.rend(), [](const lab::Action& one) {
+    return !one.when && sim::is_move(one.command);
+  });
+  if (last == actions.rend()) return;
+  timeline().seek_place(last->at_us, last->follows.value_or(sim::Place{}).after_actions(UINT32_MAX),
+                        kMaxSteps);
+}
+
+void Workbench::rename(const std::string& title) {
+  const lab::Scenario& scenario = timeline().scenario();
+  if (title == scenario.title) return;
+  timeline().annotate(title, scenario.description, scenario.moments);
+  source_.invalidate();
 }
 
 // A lesson notices by the branch that the user has left its path.
@@ -337,7 +378,7 @@ void Workbench::cancel_script() {
 }
 
 void Workbench::revise(lab::Scenario scenario, const std::string& name) {
-  const std::int64_t time_us = source_.seek_target_us().value_or(timeline().now_us());
+  const std::int64_t time_us = source_.seek_target().value_or(timeline().position()).time_us;
   const std::optional<sim::Place> place = is_seeking() ? std::nullopt : timeline().place();
   const std::int64_t timeout_us = scenario.cluster.shortest_election_us();
   if (timeout_us != timeline().scenario().cluster.shortest_election_us()) {
@@ -351,6 +392,7 @@ void Workbench::revise(lab::Scenario scenario, const std::string& name) {
     const std::string called = name.empty() ? name_of_revision(timeline(), scenario) : name;
     timeline().revise(std::move(scenario), called, name.empty());
   }
+  play_scripted_moves();
   source_.rebuild();
   if (runs_) runs_->change_other();  // so that its titles and the first difference are found again
   is_finished_lesson_ = false;
@@ -372,19 +414,21 @@ void Workbench::revise_other(lab::Scenario scenario) {
   source_.invalidate();
 }
 
-void Workbench::seek(std::int64_t time_us) {
+void Workbench::seek(const lab::Position& position) {
   if (!has_cluster()) return;
-  approach(std::max<std::int64_t>(0, time_us), true);
+  approach(position, true);
   screen_.frame();
 }
 
-void Workbench::approach(std::int64_t time_us, bool is_first) {
+void Workbench::approach(const lab::Position& position, bool is_first) {
   source_.cancel_seek();
-  if (time_us < timeline().now_us()) return timeline().seek_time(time_us);
-  lab::Resumable<> way = timeline().run_until_in_parts(time_us);
+  const bool has_event = position.event != raft::kNoLimit;
+  if (!has_event && position.time_us < timeline().now_us()) return timeline().seek_time(position.time_us);
+  lab::Resumable<> way =
+      has_event ? timeline().seek_in_parts(position) : timeline().run_until_in_parts(position.time_us);
   bool has_arrived = false;
   frame_budget_.spend([&](std::int64_t& left) { return has_arrived = way.advance(left); }, is_first);
-  if (!has_arrived) source_.set_seek_target(time_us);
+  if (!has_arrived) source_.set_seek_target(position);
 }
 
 // A job may load a cluster, which would dismiss what was said about the link meanwhile.
@@ -392,7 +436,7 @@ void Workbench::continue_loading() {
   if (is_loading()) notices_.end_progress();
   const std::string said = chrome_.notice;
   const bool is_bad = chrome_.notice_is_bad;
-  if (const base::Status done = loader().advance(); !done) {
+  if (const base::Status done = loader().advance([this]() -> RunLoader& { return loader(); }); !done) {
     const std::string dropped = loader().dropped();
     activity_->too_long(done.error().message);
     if (!dropped.empty()) say(dropped + ' ' + chrome_.notice, true);
@@ -402,10 +446,10 @@ void Workbench::continue_loading() {
 }
 
 void Workbench::continue_seek() {
-  const std::int64_t target_us = *source_.seek_target_us();
-  approach(target_us, false);
+  const lab::Position target = *source_.seek_target();
+  approach(target, false);
   if (is_seeking()) {
-    return notices_.show_progress(kept("Seeking to " + text::seconds(target_us, 1) + " s, now at " +
+    return notices_.show_progress(kept("Seeking to " + text::seconds(target.time_us, 1) + " s, now at " +
                                        text::seconds(timeline().now_us(), 1) +
                                        " s. Any action cancels it."));
   }
@@ -451,7 +495,10 @@ void Workbench::let_time_pass(double real_s) {
   const std::int64_t to_us =
       std::max(timeline().now_us(), std::min(timeline().now_us() + forward_us, lab::kMaxDurationUs));
   if (view() == View::Watch && !is_led()) {
+    const bool was_live = playback().is_live();
+    const lab::Instant before = timeline().instant();
     playback().play_moves(timeline(), to_us, [&](std::int64_t until_us) { activity_->play(until_us); });
+    if (was_live && playback().shows_move()) activity_->replayed_move(before);
   } else if (forward_us > 0 && is_led()) {
     activity_->play(to_us);
   } else if (forward_us > 0) {
@@ -478,7 +525,7 @@ void Workbench::advance(double real_s, bool has_dialog) {
     let_time_pass(real_s);
   }
   if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card &&
-      view() == View::Watch && (chrome_.breakpoints & kStopAtMoment) != 0)
+      view() == View::Watch && (chrome_.breakpoints & kStopAtMoment) != 0 && !is_at_move(timeline()))
     activity_->greet(kept(summary_of(screen_.frame())));
   if (is_about_runs(view()) && !is_loading()) activity_->follow();
   // The experiment of a task has a cluster of its own, which may be changed.

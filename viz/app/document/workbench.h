@@ -2,6 +2,7 @@
 // Workbench: the open document (document.h) with its simulations, and the activity (activity.h) that decides how the
 // user works with it. There is always exactly one activity, even while no cluster is open.
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -132,7 +133,8 @@ class Workbench {
   void show(std::optional<Card> card);
 
   // Returns false if the command was refused. The user was told why. REQUIRES: has_cluster().
-  bool carry_out(const sim::Command& command);
+  bool carry_out(const sim::Command& command, lab::Press press = lab::Press::Own);
+  void rename(const std::string& title);  // the scenario
   // Removes the scenario's actions that are still to come.
   void cancel_script();
   // Plays a changed scenario up to the present moment: on a new branch if `name` is not empty, otherwise in place of
@@ -141,8 +143,9 @@ class Workbench {
   // The same for the other run. A copy becomes a branch of its own. REQUIRES: runs().
   void revise_other(lab::Scenario scenario);
   // Goes to this moment. If it is far away, each picture goes a part of the way, until the user acts.
-  void seek(std::int64_t time_us);
-  bool is_seeking() const { return source_.seek_target_us().has_value(); }
+  void seek(const lab::Position& position);
+  void seek(std::int64_t time_us) { seek(lab::Position{std::max<std::int64_t>(0, time_us)}); }
+  bool is_seeking() const { return source_.seek_target().has_value(); }
   // Pauses when the moment is reached, with a card that says what the cluster is like.
   void greet() { greets_ = true; }
   // At the end of a recording, says so if its replay differs.
@@ -155,7 +158,9 @@ class Workbench {
 
  private:
   void continue_loading();
-  void approach(std::int64_t time_us, bool is_first);
+  void approach(const lab::Position& position, bool is_first);
+  void leave_scripted_moves();
+  void play_scripted_moves();
   void continue_seek();
   void let_time_pass(double real_s);
   void follow_controls();

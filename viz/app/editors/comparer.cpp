@@ -121,16 +121,20 @@ base::Status Comparer::follow_link(const std::string& value) {
   return {};
 }
 
-void Comparer::act(const std::vector<sim::Command>& commands) {
+void Comparer::act(const std::vector<sim::Command>& commands, lab::Press press) {
   const bool shows_both = bench_.shows_both_runs();
   if (shows_both) bench_.runs()->keep_up(bench_.timeline());
   for (const sim::Command& command : commands) {
-    const bool in_current = bench_.carry_out(command);
+    // An earlier delivery of its round may have made it pointless.
+    if (press == lab::Press::Same && sim::is_move(command) && !bench_.source().check(command)) continue;
+    const lab::Press own = press;
+    const bool in_current = bench_.carry_out(command, own);
+    if (in_current) press = lab::Press::Same;
     if (!shows_both || !bench_.activity().refusal(command).empty()) continue;
     lab::Timeline& other = bench_.runs()->change_other();
     const bool is_possible = command.message == 0 && other.world().check(command).ok() &&
                              (is_of_clients(command.kind) || other.world().in_vain(command).empty());
-    if (in_current == (is_possible && other.act(command).ok())) continue;
+    if (in_current == (is_possible && other.act(command, own).ok())) continue;
     bench_.say(in_current == bench_.runs()->other_is_a() ? "This action applied only to B."
                                                          : "This action applied only to A.",
                false);

@@ -21,7 +21,7 @@ class Comparer {
   // Opens the value of a link's "compare".
   base::Status follow_link(const std::string& value);
   // Carries the commands out in the current run, and in the other one if it is on the screen.
-  void act(const std::vector<sim::Command>& commands);
+  void act(const std::vector<sim::Command>& commands, lab::Press press);
 
  private:
   bool may_compare();

@@ -5,16 +5,18 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "base/sort.h"
 #include "base/strings.h"
 #include "base/text.h"
+#include "base/writing_systems.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/action_words.h"
 #include "lab/timeline/action_order.h"
 #include "lab/timeline/failed_expectations.h"
+#include "lab/timeline/move_edits.h"
 #include "viz/actions/exports.h"
+#include "viz/actions/link_view.h"
 #include "viz/app/activities/activity.h"
-#include "viz/panels/timeline/timeline_parts.h"
+#include "viz/frame/action_labels.h"
 
 namespace raftarium::viz {
 namespace {
@@ -40,6 +42,10 @@ std::string lost_expectations_note(const lab::Scenario& original, const lab::Sce
                     count == 1 ? "applies" : "apply");
 }
 
+lab::NamedMoment moment_here(const lab::Timeline& timeline) {
+  return {timeline.now_us(), std::nullopt, "", "", timeline.world().places().current(timeline.now_us())};
+}
+
 }  // namespace
 
 void ScenarioEditor::carry_out(const cmd::ScriptCommand& command) {
@@ -49,14 +55,14 @@ void ScenarioEditor::carry_out(const cmd::ScriptCommand& command) {
   const lab::Timeline& timeline = bench_.timeline();
   const lab::Scenario script = timeline.script();
   const auto marks = timeline.action_marks();
-  const std::optional<ScriptForm> form = bench_.selection().script.form;
+  const std::optional<ScriptForm> form = bench_.selection().moves.form;
   // Other commands may have changed the scenario since the form was opened.
   const bool is_current =
       form &&
       (!form->can_delete() ||
        form->index < (form->part == ScriptForm::Part::Action ? marks->size() : script.moments.size()));
   match(
-      command, [&](const cmd::ListScript&) { show_list(); },
+      command, [&](const cmd::ListMoves&) { show_list(); },
       [&](const cmd::EditAction& edit) {
         if (edit.index < marks->size())
           show_form(
@@ -68,8 +74,19 @@ void ScenarioEditor::carry_out(const cmd::ScriptCommand& command) {
       [&](const cmd::EditMoment& edit) {
         if (edit.index < script.moments.size()) show_form(moment_form(script, edit.index));
       },
-      [&](const cmd::AddMoment&) {
-        show_form(new_moment_form(timeline.now_us(), timeline.world().places().current(timeline.now_us())));
+      [&](const cmd::DeleteActions& deleted) { delete_actions(deleted); },
+      [&](const cmd::InsertBefore& insert) {
+        if (insert.action >= marks->size() || !timeline.moves()->action(insert.action).time_us) return;
+        bench_.seek(timeline.moves()->before(insert.action));
+        bench_.selection().moves.inserts = true;
+      },
+      [&](const cmd::ReverseDelivery& reverse) {
+        if (reverse.action < marks->size()) reverse_delivery(reverse.action);
+      },
+      [&](const cmd::AddNote&) { begin_note(); }, [&](const cmd::WriteNote& note) { write_note(note); },
+      [&](const cmd::ToggleStart&) { toggle_start(); },
+      [&](const cmd::Rename& rename) {
+        if (const std::string title = replay_title(rename.title); !title.empty()) bench_.rename(title);
       },
       [&](const cmd::EditHeading&) { show_form(heading_form(script)); },
       [&](const cmd::ApplyEdit&) {
@@ -82,36 +99,108 @@ void ScenarioEditor::carry_out(const cmd::ScriptCommand& command) {
 }
 
 void ScenarioEditor::show_list() {
+  if (!is_about_runs(bench_.view())) bench_.set_view(View::Watch);
+  Selection& selection = bench_.selection();
+  selection.open(Tab::Moves);
+  if (selection.narrow) selection.dock.high = true;
+}
+
+void ScenarioEditor::begin_note() {
+  const auto moves = bench_.timeline().moves();
+  const std::vector<lab::NamedMoment>& moments = moves->scenario->moments;
+  const lab::MoveList::Note* note = moves->note_at(bench_.timeline().position());
+  if (note == nullptr && moments.size() >= lab::kMaxMoments)
+    return bench_.say(base::text("A run has at most ", lab::kMaxMoments, " notes. Delete one first."),
+                      true);
+  show_list();
+  MovesView& view = bench_.selection().moves;
+  if (note == nullptr) return view.begin_writing(MovesView::Writes::NewNote, "");
+  view.note = note->moment;
+  view.begin_writing(MovesView::Writes::Note, moments[note->moment].say);
+  if (moves->start && note->after <= moves->start->after) view.unfolded.insert(0);  // the setup
+}
+
+void ScenarioEditor::write_note(const cmd::WriteNote& note) {
   const lab::Timeline& timeline = bench_.timeline();
-  const lab::Scenario& scenario = timeline.scenario();
-  const auto when = [](const std::optional<sim::TimeUs>& time_us) {
-    return time_us ? base::seconds(*time_us) : std::string("on a trigger");
-  };
-  std::vector<ScriptRow> rows;
-  const auto marks = timeline.action_marks();
-  for (std::size_t i = 0; i < marks->size(); ++i) {
-    const lab::ActionMark& mark = (*marks)[i];
-    const std::string why = mark.why.empty() ? "" : ": " + mark.why;
-    rows.push_back({true, i, mark.time_us,
-                    when(mark.time_us) + "   " + kept(action_label(mark, scenario.cluster.names)) + why,
-                    !why.empty()});
+  std::vector<lab::NamedMoment> moments = timeline.scenario().moments;
+  const std::string text = base::printable(base::trimmed(note.text));
+  if (note.moment ? *note.moment >= moments.size() || moments[*note.moment].say == text : text.empty())
+    return;
+  if (const std::size_t length = base::character_count(text); length > lab::kMaxMomentText) {
+    bench_.selection().moves.begin_writing(
+        note.moment ? MovesView::Writes::Note : MovesView::Writes::NewNote, text);
+    return bench_.say(base::text("A note has at most ", lab::kMaxMomentText,
+                                 " characters, and this one has ", length, '.'),
+                      true);
   }
-  for (std::size_t i = 0; i < scenario.moments.size(); ++i) {
-    std::optional<sim::TimeUs> time_us;
-    for (const lab::MomentPlace& place : timeline.moments()) {
-      if (place.number == i) time_us = place.time_us;
+  if (!note.moment) {
+    // Players find the moments of one instant in the order of this list.
+    const auto moves = timeline.moves();
+    const auto later = std::ranges::find_if(moves->notes, [&](const lab::MoveList::Note& one) {
+      return one.after > moves->made_by(timeline.event_count()) || !one.position ||
+             one.position->time_us > timeline.now_us();
+    });
+    const std::size_t index = later == moves->notes.end() ? moments.size() : later->moment;
+    moments.insert(moments.begin() + static_cast<std::ptrdiff_t>(index), moment_here(timeline))->say = text;
+  } else if (text.empty()) {
+    moments.erase(moments.begin() + static_cast<std::ptrdiff_t>(*note.moment));
+  } else {
+    moments[*note.moment].say = text;
+  }
+  set_notes(std::move(moments), timeline.scenario().start);
+}
+
+void ScenarioEditor::toggle_start() {
+  const lab::Timeline& timeline = bench_.timeline();
+  const auto moves = timeline.moves();
+  const bool is_here = moves->start && moves->start->after == moves->made_by(timeline.event_count()) &&
+                       moves->scenario->start->at_us == timeline.now_us();
+  set_notes(timeline.scenario().moments, is_here ? std::nullopt : std::optional(moment_here(timeline)));
+  if (!bench_.selection().narrow) show_list();
+}
+
+void ScenarioEditor::set_notes(std::vector<lab::NamedMoment> moments,
+                               std::optional<lab::NamedMoment> start) {
+  bench_.timeline().set_notes(std::move(moments), std::move(start));
+  bench_.set_finished_lesson(false);
+  bench_.begin_free_play();  // removes the card, which may show the old text
+  bench_.source().rebuild();
+}
+
+void ScenarioEditor::delete_actions(const cmd::DeleteActions& command) {
+  const auto moves = bench_.timeline().moves();
+  if (command.actions.empty() || std::ranges::max(command.actions) >= moves->order.size()) return;
+  revise(lab::without_actions(bench_.timeline(), command.actions), "Deleted",
+         moves->order[command.actions.front()]);
+  bench_.selection().moves.inserts = command.then_inserts;
+}
+
+void ScenarioEditor::reverse_delivery(std::size_t action) {
+  using Kind = sim::Command::Kind;
+  const std::size_t index = bench_.timeline().moves()->order[action];
+  lab::Scenario script = bench_.timeline().script();
+  sim::Command& command = script.actions[index].command;
+  if (command.kind != Kind::Deliver && command.kind != Kind::Drop) return;
+  command.kind = command.kind == Kind::Drop ? Kind::Deliver : Kind::Drop;
+  command.at_once = command.kind == Kind::Deliver && !sim::is_about_client(command);
+  revise(std::move(script), "Changed", index);
+}
+
+void ScenarioEditor::insert(const std::vector<sim::Command>& commands, lab::Press press) {
+  for (const sim::Command& command : commands) {
+    if (const base::Status possible = bench_.source().check(command); !possible) {
+      if (press != lab::Press::Same) bench_.notices().report(possible);
+      continue;
     }
-    rows.push_back({false, i, time_us, when(time_us) + "   Moment: " + scenario.moments[i].name});
+    const std::size_t action = bench_.timeline().moves()->made_by(bench_.timeline().event_count());
+    bench_.revise(
+        lab::with_action_here(bench_.timeline(), command, std::exchange(press, lab::Press::Same)));
+    bench_.seek(bench_.timeline().moves()->after(action));
   }
-  base::sort_stably(rows, [](const ScriptRow& a, const ScriptRow& b) {
-    return a.time_us.value_or(lab::kMaxDurationUs) < b.time_us.value_or(lab::kMaxDurationUs);
-  });
-  bench_.selection().script.rows = std::move(rows);
-  bench_.open_popup("script");
 }
 
 void ScenarioEditor::show_form(ScriptForm form) {
-  bench_.selection().script.form = std::move(form);
+  bench_.selection().moves.form = std::move(form);
   bench_.open_popup("script_form");
 }
 
@@ -120,29 +209,22 @@ void ScenarioEditor::apply(const ScriptForm& form) {
   const lab::Scenario before = bench_.timeline().script();
   auto changed = with_form(before, form);
   if (!changed) {
-    if (auto& open = bench_.selection().script.form) open->form.error = changed.error().message;
+    if (auto& open = bench_.selection().moves.form) open->form.error = changed.error().message;
     return;
   }
-  bench_.selection().script.form.reset();
+  bench_.selection().moves.form.reset();
   if (lab::to_json(*changed, false) == lab::to_json(before, false)) return;
   if (form.part == ScriptForm::Part::Action) return revise(std::move(*changed), "Edited", form.index);
   annotate(std::move(*changed),
-           form.part == ScriptForm::Part::Heading
-               ? "Title and description changed."
-               : "Moment named. Playback will pause there, and show its name and text.");
+           form.part == ScriptForm::Part::Heading ? "Title and description changed." : "Moment changed.");
 }
 
 void ScenarioEditor::remove(const ScriptForm& form) {
-  bench_.selection().script.form.reset();
-  lab::Scenario script = bench_.timeline().script();
-  const auto place = static_cast<std::ptrdiff_t>(form.index);
-  if (form.part == ScriptForm::Part::Action) {
-    script.actions.erase(script.actions.begin() + place);
-    revise(std::move(script), "Deleted", form.index);
-  } else {
-    script.moments.erase(script.moments.begin() + place);
-    annotate(std::move(script), "Moment deleted.");
-  }
+  bench_.selection().moves.form.reset();
+  if (form.part == ScriptForm::Part::Moment) return write_note({form.index, ""});
+  const auto moves = bench_.timeline().moves();
+  delete_actions(
+      {{static_cast<std::size_t>(std::ranges::find(moves->order, form.index) - moves->order.begin())}});
 }
 
 void ScenarioEditor::move_action(std::size_t index, sim::TimeUs time_us) {
@@ -156,20 +238,33 @@ void ScenarioEditor::move_action(std::size_t index, sim::TimeUs time_us) {
 
 // `index`: the action, before the change.
 void ScenarioEditor::revise(lab::Scenario script, const std::string& verb, std::size_t index) {
-  const auto marks = bench_.timeline().action_marks();
-  const std::string label = kept(action_label((*marks)[index], script.cluster.names));
-  const std::string name = verb + ": " + std::string(base::beginning(label, kMaxLabelBytes));
-  keep_moments_in_place(*marks, index, script);
+  const auto before = bench_.timeline().moves();
+  const lab::ActionMark& mark = (*before->marks)[index];
+  const auto action =
+      static_cast<std::size_t>(std::ranges::find(before->order, index) - before->order.begin());
+  const bool is_deleted = script.actions.size() < before->marks->size();
+  const bool is_moved = !is_deleted && script.actions[index].at_us != mark.action.at_us;
+  const bool is_by_hand =
+      !is_moved && mark.time_us &&
+      std::ranges::binary_search(before->columns, *mark.time_us, {}, &lab::MoveList::Column::time_us);
+  const std::string label =
+      is_by_hand ? before->label_of({action, 1}) : kept(action_label(mark, script.cluster.names));
+  const std::size_t more = before->marks->size() - script.actions.size() - (is_deleted ? 1 : 0);
+  std::string notice = verb + ": " + std::string(base::beginning(label, kMaxLabelBytes));
+  if (more > 0) notice += base::text(", and ", more, " more");
+  if (is_moved) lab::close_gap(*before->marks, index, script);
   const std::string moved = lab::displacement_warning(bench_.timeline().script(), script);
-  const bool is_in_both =
-      !bench_.has_variant() || (bench_.shows_both_runs() && revise_other(script, index));
+  if (bench_.has_variant() && !(bench_.shows_both_runs() && more == 0 && revise_other(script, index)))
+    notice += bench_.runs()->other_is_a() ? ", only in B" : ", only in A";
+  const std::optional<lab::Position> gap =
+      is_by_hand ? std::optional(before->before(action)) : std::nullopt;
   bench_.revise(std::move(script));
-  bench_.say(name +
-                 (is_in_both                    ? ""
-                  : bench_.runs()->other_is_a() ? ", only in B"
-                                                : ", only in A") +
-                 (moved.empty() ? "" : ". " + moved) + ". Undo reverts it.",
-             false);
+  const auto after = bench_.timeline().moves();
+  if (gap) bench_.seek(is_deleted || !after->action(action).time_us ? *gap : after->after(action));
+  if (!moved.empty()) notice += ". " + moved;
+  if (is_by_hand && after->misfits > before->misfits)
+    notice += ". The list marks the later steps that no longer fit";
+  bench_.say(notice + ". Undo reverts it.", false);
 }
 
 // Returns false if the other run has other actions, or lacks the action's server. An action that is only moved keeps
@@ -192,7 +287,8 @@ bool ScenarioEditor::revise_other(const lab::Scenario& script, std::size_t index
       action.skip = own.skip;
     }
   }
-  keep_moments_in_place(*bench_.runs()->other().action_marks(), index, other);
+  if (script.actions.size() < before.size() || script.actions[index].at_us != before[index].at_us)
+    lab::close_gap(*bench_.runs()->other().action_marks(), index, other);
   other.duration_us = std::max(other.duration_us, script.duration_us);
   other = lab::with_cluster(other, other.cluster);
   if (!lab::parse_scenario(other.name, lab::to_json(other, false))) return false;

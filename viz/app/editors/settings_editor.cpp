@@ -42,9 +42,9 @@ void tell_consequences(const lab::Scenario& before, const lab::Scenario& after, 
   } else if (has_past) {
     warnings = " Replayed from the start with the new setting.";
   }
-  const auto names_message = [](const lab::Action& action) { return action.command.message != 0; };
+  const auto names_message = [](const lab::Action& action) { return sim::names_message(action.command); };
   if (has_past && std::ranges::any_of(after.actions, names_message))
-    warnings += " That changes the messages, so your moves of single messages may fail, or hit others.";
+    warnings += " That changes the messages. The list of moves marks those of yours that no longer fit.";
   for (const std::string& warning : after.warnings) warnings += " Warning: " + warning + '.';
   const auto is_skipped = [](const lab::Action& action) { return !action.skip.empty(); };
   const auto skipped = std::ranges::count_if(after.actions, is_skipped);
@@ -197,7 +197,6 @@ base::Status SettingsEditor::roll_out(const std::string& changes) {
       if (base::Status done = runs->change_other().act(command); !done) return done;
     }
   }
-  bench_.playback().play();  // the restarts take time
   return {};
 }
 

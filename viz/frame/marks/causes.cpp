@@ -4,12 +4,12 @@
 #include <array>
 
 #include "base/text.h"
+#include "lab/telling/message_words.h"
 #include "lab/telling/rulebook.h"
 #include "viz/frame/entry_words.h"
 #include "viz/frame/frame.h"
 #include "viz/frame/marks/harm.h"
 #include "viz/frame/marks/step.h"
-#include "viz/frame/message_names.h"
 
 namespace raftarium::viz {
 namespace {
@@ -75,7 +75,7 @@ void describe_loss(const sim::World& world, const sim::Event& lost, DecisionMark
   mark.server = lost.node;
   mark.peer = lost.peer;
   mark.change.reset();
-  mark.title = base::text(paper_name(lost.apparent_type()), " from ", world.name(lost.node), " to ",
+  mark.title = base::text(lab::paper_name(lost.apparent_type()), " from ", world.name(lost.node), " to ",
                           world.name(lost.peer));
   const bool has_healed =
       lost.loss == sim::LossReason::LinkCut && world.network().connected(lost.node, lost.peer);
@@ -254,7 +254,7 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
              one.raft.refusal == raft::Refusal::LeaderLease;
     });
     mark.title = base::text(world.name(mark.server), " gets ", world.name(mark.peer), "'s ",
-                            paper_name(raft::apparent_type(*step.message)));
+                            lab::paper_name(raft::apparent_type(*step.message)));
     add_message_fields(step, *step.message, mark);
   } else if (describe_own_cause(step, mark)) {
     return;
@@ -270,7 +270,7 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
                             " of a snapshot");
     mark.gist = {mark.title + '.', "It waits for the rest."};
   } else if (first.kind == Kind::Sent) {
-    mark.title = base::text(world.name(first.node), " sends its ", paper_name(first.apparent_type()));
+    mark.title = base::text(world.name(first.node), " sends its ", lab::paper_name(first.apparent_type()));
   } else if (first.raft.kind == raft::Event::Kind::ProposalRefused ||
              first.raft.kind == raft::Event::Kind::ReadHeld) {
     mark.cause = Cause::Request;

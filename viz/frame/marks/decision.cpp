@@ -140,11 +140,26 @@ std::shared_ptr<const DecisionMark> decision_at(const lab::Timeline& timeline, s
   return std::make_shared<const DecisionMark>(std::move(nothing));
 }
 
+// The event that matters most in the move that the last event has ended, or else the last event.
+std::uint64_t gist_of_move(const lab::Timeline& timeline) {
+  const auto list = timeline.moves();
+  const std::uint64_t last = timeline.event_count();
+  const std::size_t made = list->made_by(last);
+  if (made == 0) return last;
+  const lab::MoveList::Move& move = list->move_of(made - 1);
+  return list->action(move.last()).event == last && list->action(move.gist).report
+             ? list->action(move.gist).event
+             : last;
+}
+
 }  // namespace
 
-std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline) {
+std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline, bool sums_up_moves) {
   const std::uint64_t last = timeline.event_count();
   if (last == 0) return nullptr;
+  if (const std::uint64_t gist = sums_up_moves && timeline.is_at_event() ? gist_of_move(timeline) : last;
+      gist != last)
+    return decision_of_event(timeline, gist);
   if (timeline.is_at_event()) return mark_step(timeline, timeline.last_step());
   const lab::Run start = timeline.run_at(last - std::min(last, kEventsLookedBack));
   const ChosenStep chosen =
@@ -171,6 +186,16 @@ std::shared_ptr<const DecisionMark> decision_of_event(const lab::Timeline& timel
 
 std::array<std::shared_ptr<const DecisionMark>, 2> differing_decisions(
     const lab::Timeline& a, const lab::Timeline& b, const lab::FirstDifference& difference) {
+  if (const auto [of_a, of_b] = difference.actions; of_a != 0 || of_b != 0) {
+    const auto mark_of = [](const lab::Timeline& run,
+                            std::uint64_t event) -> std::shared_ptr<const DecisionMark> {
+      if (event == 0) return nullptr;
+      lab::Timeline cursor = run.cursor(run.branch());
+      cursor.seek_event(event);
+      return decision_of_event(cursor, event);
+    };
+    return {mark_of(a, of_a), mark_of(b, of_b)};
+  }
   const auto last_mistake = [&](const lab::Timeline& run) {
     const auto found = std::find_if(run.marks().rbegin(), run.marks().rend(), [&](const lab::Mark& one) {
       return one.kind == lab::Mark::Kind::Mistake && one.time_us <= difference.time_us;

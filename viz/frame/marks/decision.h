@@ -99,7 +99,8 @@ struct DecisionMark {
 };
 
 // After a step, that step. Otherwise the recent one that matters most. Null if nothing has happened yet.
-std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline);
+// `sums_up_moves`: after a move with several steps, the one of them that matters most.
+std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline, bool sums_up_moves = true);
 // The step of an event of the present instant, as one that was chosen. REQUIRES: 0 < event <= timeline.event_count().
 std::shared_ptr<const DecisionMark> decision_of_event(const lab::Timeline& timeline, std::uint64_t event);
 // The step in which two runs part, in each of them. Both are null if the instant's most telling step is the same.

@@ -7,6 +7,7 @@
 
 #include "viz/actions/controls.h"
 #include "viz/actions/exports.h"
+#include "viz/actions/offers.h"
 #include "viz/actions/suggestions.h"
 #include "viz/panels/dialogs/fields.h"
 #include "viz/panels/panels.h"
@@ -24,6 +25,7 @@ struct TopMenu {
   Ui& ui;
   std::vector<Control> rows{};
   std::vector<SuggestedFault> faults{};  // above the rows
+  std::optional<Offer> resumption{};     // below those
   std::vector<std::size_t> groups{};     // rows that have a line above them
 
   void add(std::string_view name, const char* label = nullptr) {
@@ -53,8 +55,8 @@ struct TopMenu {
     if (ui.find_region("course") == nullptr) add("course");
     if (ui.find_region("controls") == nullptr)
       add("controls", selection.all_controls ? "Fewer controls" : nullptr);
-    const bool has_suggestions = ui.narrow() && chrome.can_hide_controls && chrome.can_edit &&
-                                 chrome.view == View::Watch && !chrome.card &&
+    const bool has_suggestions = (ui.narrow() || !chrome.playing) && chrome.can_hide_controls &&
+                                 chrome.can_edit && chrome.view == View::Watch && !chrome.card &&
                                  ui.find_region("panel.suggestions") == nullptr;
     if (has_suggestions) rows.push_back({"try", "Try and see …", "", "", "", "", Opens{"try"}});
     if (chrome.file_menu.is_offered && ui.find_region("file") == nullptr)
@@ -120,8 +122,11 @@ struct TopMenu {
 
   void add_suggestions() {
     for (const SuggestedFault& one : suggestions_for(frame).faults) faults.push_back(one);
-    if (!chrome.playing && frame.waiting.is_shown && frame.waiting.next)
-      for (const char* name : {"deliver_next", "deliver_all", "drop_all"}) add(name);
+    if (!chrome.playing && frame.waiting.is_shown && ui.find_region("deliver_next") == nullptr) {
+      if (frame.waiting.next)
+        for (const char* name : {"deliver_next", "deliver_round", "deliver_all", "drop_all"}) add(name);
+      resumption = offer_to_go_on(frame.waiting);
+    }
     for (const Mechanism& one : kMechanisms) add(one.control, one.command);
     add("ask");
   }
@@ -137,6 +142,12 @@ struct TopMenu {
       commands.act(one.command(frame));
       ImGui::CloseCurrentPopup();
     }
+    if (!resumption || !ui.button(rest.cut_top(row).inset(4, 1),
+                                  {"try." + resumption->name, resumption->label, resumption->tooltip, "",
+                                   Icon::None, Button::Style::Row}))
+      return;
+    commands.act(resumption->command);
+    ImGui::CloseCurrentPopup();
   }
 
   void draw_replay_title(Rect area) {
@@ -158,15 +169,18 @@ struct TopMenu {
     if (!asked && !ImGui::IsPopupOpen(name)) return;
     rows.clear();
     faults.clear();
+    resumption.reset();
     groups.clear();
     (this->*add_rows)();
     const float row = ui.narrow() ? kTouchRow : 32;
     const float title = add_rows == &TopMenu::add_sharing && has_replay() ? kTitleLabel + row + 8 : 0;
-    const Vec2 size{270, title + row * static_cast<float>(faults.size() + rows.size()) + 10};
+    const Vec2 size{
+        270, title + row * static_cast<float>(faults.size() + rows.size() + (resumption ? 1 : 0)) + 10};
     const Rect* from = ui.find_region(button != nullptr ? button : name);
     if (from == nullptr) from = ui.find_region("more");
     Vec2 at = from != nullptr ? Vec2{from->right() - size.x, from->bottom() + 6} : Vec2{};
-    if (from != nullptr && from == ui.find_region("see")) at.y = beside_button(*from, size).y;
+    if (from != nullptr && (from == ui.find_region("see") || from == ui.find_region("try")))
+      at.y = beside_button(*from, size).y;
     if (from != nullptr && from == ui.find_region("file")) at.x = from->x;
     if (!ui.open_popup(name, asked, at, size)) return;
     const Vec2 corner = vec(ImGui::GetCursorScreenPos());

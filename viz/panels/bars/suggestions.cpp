@@ -48,9 +48,17 @@ void draw_suggested_faults(const DockRoom& room, Rect& row, float spare) {
 struct MoveButton {
   const char* control;
   const char* brief;
+  bool (*is_possible)(const Waiting&);
+  const char* while_delivering = nullptr;  // another label
+  bool is_main = false;                    // pointing at it marks its message
 };
-constexpr std::array<MoveButton, 3> kMoveButtons{
-    {{"deliver_next", "Next"}, {"deliver_all", "Deliver all"}, {"drop_all", "Drop all"}}};
+constexpr auto kHasNext = [](const Waiting& waiting) { return waiting.next.has_value(); };
+constexpr std::array<MoveButton, 4> kMoveButtons{
+    {{.control = "deliver_next", .brief = "Next", .is_possible = kHasNext, .is_main = true},
+     {"deliver_round", "Round", kHasNext},
+     {"deliver_all", "All", kHasNext, "Stop"},
+     {"drop_all", "Drop", [](const Waiting& waiting) { return waiting.messages > 0; }}}};
+constexpr float kWaitingWords = 132;  // px of width, for the count or for the button that goes on
 
 float width_of_move_buttons(const Ui& ui) {
   float width = 0;
@@ -59,61 +67,45 @@ float width_of_move_buttons(const Ui& ui) {
   return width;
 }
 
-// Their buttons then stay, or a press too many would hit whatever has taken their place.
-bool has_just_moved(const Frame& frame) {
-  const std::vector<std::size_t>& now = frame.waiting.actions;
-  return frame.actions != nullptr && std::ranges::any_of(now, [&](std::size_t number) {
-           const lab::ActionMark& mark = frame.actions->at(number);
-           return mark.event == frame.event && sim::is_move(mark.action.command);
-         });
-}
-
 Words what_waits(const Waiting& waiting) {
-  if (waiting.messages > 0)
-    return digits(waiting.messages) + (waiting.messages == 1 ? " message waits" : " messages wait");
+  if (waiting.messages > 0) return digits(waiting.messages) + " waiting";
   if (waiting.next) return "A disk syncs";
   if (waiting.has_operator) return "The operator waits";
   if (waiting.held_back > 0) return digits(waiting.held_back) + " held back";
   return waiting.retries.empty() ? "Nothing waits" : "The client waits";
 }
 
-// The buttons keep their places while the count changes.
+// Each button has a place of its own, so a press too many hits nothing else.
 void draw_move_buttons(const DockRoom& room, Rect row) {
   const auto& [frame, chrome, selection, commands, ui, area] = room;
   const Waiting& waiting = frame.waiting;
-  const float spare = row.w - width_of_move_buttons(ui);
-  const Pen pen = ui.semibold(type::kBody, ui.theme().text);
-  if (const float width = text_width(pen, "000 messages wait") + 12; width <= spare) {
-    const Rect at = row.cut_left(width);
-    draw_text(ui.list(), pen, {at.right() - 12, at.center().y}, what_waits(waiting), Align::Right);
-    ui.region("waiting_count", at);
-  }
+  const bool is_brief = row.w < width_of_move_buttons(ui) + kWaitingWords / 2;
+  const float brief_width = std::clamp((row.w - 72) / 4 - 4, kTouchTarget, 72.0F);
   for (const MoveButton& one : kMoveButtons) {
     const Control& control = control_named(one.control);
-    const bool is_first = &one == kMoveButtons.data();
-    const char* label = spare < 0 ? one.brief : control.words();
-    const Rect at = row.cut_left(std::min(row.w, ui.button_width(label)));
-    if (!waiting.next && (waiting.has_operator || !waiting.retries.empty()) &&
-        &one == &kMoveButtons.back()) {
-      const Offer offer = waiting.has_operator ? operator_offer() : retry_offer(waiting.retries.back());
-      const Rect wide{at.x, at.y, std::max(at.w, std::min(ui.button_width(offer.label), at.w + row.w)),
-                      at.h};
-      if (ui.button(wide, {offer.name, offer.label, offer.tooltip, ""})) commands.act(offer.command);
-      return;
-    }
-    if (chrome.delivers_all && &one == &kMoveButtons[1]) label = "Stop";
-    if (ui.button(at, {control.name, label, control.tooltip, control.key, Icon::None,
-                       is_first && waiting.next ? Button::Style::Primary : Button::Style::Plain,
-                       &one == &kMoveButtons.back() ? waiting.messages > 0 : waiting.next.has_value()})) {
+    const bool stops = chrome.delivers_all && one.while_delivering != nullptr;
+    const char* label = stops ? one.while_delivering : is_brief ? one.brief : control.words();
+    const bool is_possible = stops || one.is_possible(waiting);
+    if (ui.button(
+            row.cut_left(is_brief ? brief_width : ui.button_width(control.words())),
+            {control.name, label, control.tooltip, control.key, Icon::None,
+             one.is_main && is_possible ? Button::Style::Primary : Button::Style::Plain, is_possible})) {
       selection.stage.offers_for = {};
       perform(control, frame, selection, commands);
     }
-    if (is_first) {
-      selection.stage.previews_next = ImGui::IsItemHovered() || ui.has_focus(control.name);
-      ui.call(control.words());
-    }
-    row.cut_left(kSuggestionGap);
+    if (one.is_main) selection.stage.previews_next = ImGui::IsItemHovered() || ui.has_focus(control.name);
+    if (!stops) ui.call(control.words());
+    row.cut_left(is_brief ? 4 : kSuggestionGap);
   }
+  if (const std::optional<Offer> offer = offer_to_go_on(waiting); offer && row.w >= kTouchTarget) {
+    const Rect at = row.cut_left(std::min(row.w, ui.button_width(offer->label)));
+    if (ui.button(at, {offer->name, offer->label, offer->tooltip, ""})) commands.act(offer->command);
+  }
+  const Pen pen = ui.regular(type::kBody, ui.theme().muted);
+  const Words words = what_waits(waiting);
+  if (text_width(pen, words) + 8 > row.w) return;
+  draw_text(ui.list(), pen, {row.x + 8, row.center().y}, words);
+  ui.region("waiting_count", row);
 }
 
 void draw_mechanisms(const DockRoom& room, Rect row) {
@@ -164,16 +156,22 @@ void draw_suggestions(const DockRoom& room) {
     row.cut_right(kSuggestionGap);
   }
   const Waiting& waiting = frame.waiting;
-  const bool has_moves =
-      !chrome.playing && waiting.is_shown &&
-      (waiting.next || waiting.has_operator || !waiting.retries.empty() || has_just_moved(frame));
-  const float spare = has_moves             ? width_of_move_buttons(ui)
-                      : guide.is_taken_over ? 0
-                                            : kTouchTarget + kSuggestionGap;
-  constexpr float kFaultsWidth = 350;
-  if (!has_moves || row.w >= spare + kFaultsWidth) {
+  constexpr float kFaultsWidth = 330;
+  // Where the faults would make way for the moves, they do so at the pause, and not under the pointer.
+  const bool has_both = row.w >= kFaultsWidth + width_of_move_buttons(ui) + kWaitingWords / 2;
+  const bool has_moves = !chrome.playing && waiting.is_shown &&
+                         (!has_both || waiting.next || waiting.is_by_hand || offer_to_go_on(waiting));
+  if (!has_moves || has_both) {
     if (is_wide) draw_row_title(ui, row, "Try");
-    draw_suggested_faults(room, row, spare);
+    draw_suggested_faults(room, row, has_moves || guide.is_taken_over ? 0 : kTouchTarget + kSuggestionGap);
+  }
+  const float beside_moves = kWaitingWords + (offer_to_go_on(waiting) ? 160.0F : 20.0F);
+  if (has_moves && (!has_both || row.w >= width_of_move_buttons(ui) + beside_moves)) {
+    const char* name = has_both ? "see" : "try";
+    if (draw_picker(ui, row.cut_right(is_wide ? 72 : 62), name, has_both ? "See" : "Try", "", ""))
+      selection.open_popup = name;
+    ui.call(has_both ? "See a mechanism" : "Try a fault, or see a mechanism");
+    row.cut_right(4);
   }
   if (has_moves) {
     draw_move_buttons(room, row);

@@ -65,6 +65,14 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
   press("play", chrome.playing ? Icon::Pause : Icon::Play, chrome.playing ? text::kPause : text::kPlay);
   press("step", Icon::Step);
   if (has_ends && (!ui.narrow() || area.w >= 330)) press("end", Icon::ToEnd);
+  // Without tabs, this is a phone's way to the list.
+  if (ui.narrow() && !has_ends && frame.moves != nullptr && !frame.moves->order.empty() && row.w >= 136) {
+    if (ui.button(row.cut_left(64), {"transport.moves", "Moves", "", ""}))
+      selection.shows_moves() ? selection.close_dock()
+                              : perform(control_named("edit.list"), frame, selection, commands);
+    ui.call("List of moves", selection.shows_moves());
+    row.cut_left(4);
+  }
   if (ui.narrow()) return draw_speed_button(chrome, selection, ui, row.cut_right(std::min(row.w, 110.0F)));
   const Rect time{row.x + 6, area.center().y - 18, 80, 17};
   draw_text(ui.list(), ui.mono(type::kBody, ui.theme().text), {time.x, time.center().y + 1},

@@ -259,7 +259,8 @@ void draw_first_difference(const Sides& sides, const TimeScale& scale, CommandSi
   if (!sides.difference)
     return draw_text(ui.list(), ui.regular(type::kSmall, theme.muted), {row.x, y}, "No difference so far.");
   const Pen pen = ui.medium(type::kSmall, theme.accent);
-  const float x = scale.x(sides.difference->time_us);
+  const lab::Position& position = sides.difference->positions.at(sides.current);
+  const float x = scale.playhead(position.time_us, position.event);
   const std::string_view whole = sides.difference->sentence;
   // A phone leaves out the time, which the triangle shows.
   const Words sentence =
@@ -269,7 +270,7 @@ void draw_first_difference(const Sides& sides, const TimeScale& scale, CommandSi
   const Rect box{std::max(row.x, std::min(x + 10, row.right() - width)), row.y, width, row.h};
   const Item it =
       ui.narrow() ? ui.unseen_item("first_difference", sentence) : ui.item("first_difference", box);
-  if (it.clicked) commands.steer(cmd::SeekTime{sides.difference->time_us});
+  if (it.clicked) commands.steer(cmd::Seek{position});
   polygon(ui.list(), triangle({x, row.y + 3}, 5), ink(theme.accent), 0, 0);
   draw_text(ui.list(), pen, {box.x, y + 3}, words);
 }
@@ -340,16 +341,15 @@ void draw_lanes(const Sides& sides, CommandSink& commands, Ui& ui, const Rect& a
   line(ui.list(), area.min(), {area.right(), area.y}, ink(theme.line));
   Rect rest = area.inset(ui.narrow() ? 10 : 20, 3);
   const Rect letters = rest.cut_left(20);
-  const TimeScale scale{rest.x, rest.w, rounded_end(frame, ui)};
+  const TimeScale scale = scale_of(frame, rest.x, rest.w, sides.runs.at(1 - sides.current).frame);
   const Rect below = rest.cut_bottom(22);
   if (!hides_future || !sides.difference || sides.difference->time_us <= frame.time_us)
     draw_first_difference(sides, scale, commands, ui, below);
   const Item it = ui.item("timeline", rest.inset(-8, 0), false);
   const Rect band = Rect(rest).cut_top(18).inset(-2, 0);
   const bool is_taken = draw_actions(frame, scale, horizon_of(frame, hides_future), it, commands, ui, band);
-  if (!is_taken && (it.dragged || it.clicked))
-    commands.steer(cmd::SeekTime{scale.time(ImGui::GetIO().MousePos.x)});
-  const float x = scale.x(frame.time_us);
+  if (!is_taken && (it.dragged || it.clicked)) commands.steer(scale.seek(ImGui::GetIO().MousePos.x));
+  const float x = scale.playhead(frame.time_us, frame.event);
   const Rect playhead{x - 1.5F, rest.y + 12, 3, rest.h - 10};
   rest.cut_top(band.h);
   const float height = rest.h / 2;
@@ -359,7 +359,9 @@ void draw_lanes(const Sides& sides, CommandSink& commands, Ui& ui, const Rect& a
               kSideLetters.at(which));
     const SideView& side = sides.runs.at(which);
     const Ui::Scope scope(ui, which == 0 ? "a." : "b.");
-    draw_leader_lanes(*side.frame, scale, horizon_of(*side.frame, hides_future), ui, lane);
+    TimeScale own = scale;
+    if (own.moves != nullptr) own.moves = side.frame->moves;
+    draw_leader_lanes(*side.frame, own, horizon_of(*side.frame, hides_future), ui, lane);
   }
   fill(ui.list(), playhead, ink(theme.text), 1.5F);
   ui.region("playhead", playhead);

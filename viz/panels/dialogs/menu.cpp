@@ -6,12 +6,12 @@
 #include <utility>
 
 #include "lab/scenario/sites.h"
+#include "lab/telling/message_words.h"
 #include "viz/actions/controls.h"
 #include "viz/actions/offers.h"
 #include "viz/actions/site_acts.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
-#include "viz/frame/message_names.h"
 #include "viz/panels/panels.h"
 
 namespace raftarium::viz {
@@ -97,6 +97,14 @@ void add_acts(const Frame& frame, const MemberView& member, std::vector<MenuRow>
     rows.push_back(row_of(control, control.words(), command_for(frame, act, member.id)));
     rows.back().danger = act == Act::Crash;
   }
+  MenuRow deafen{
+      "cut_incoming", "Cut incoming links", "It can still send, but receives nothing.", "", {}, {}};
+  for (const LinkView& link : frame.links) {
+    if (link.to == member.id && !link.cut)
+      deafen.batch.push_back({.kind = sim::Command::Kind::Cut, .node = link.from, .peer = link.to});
+  }
+  if (frame.editable && !deafen.batch.empty() && member.process != Process::Crashed)
+    rows.push_back(std::move(deafen));
   if (frame.waiting.is_shown) add(timer_offers(frame, member), rows);
   add_disk(member, DiskPart::Everyday, rows);
   if (member.process != Process::Crashed)
@@ -129,7 +137,7 @@ void add_network(const Frame& frame, std::vector<MenuRow>& rows) {
   rows.push_back({"ask", "Send request", text::kAsk, "", {}, MenuPage::Ask});
   const Control& heal = control_of(Act::HealAll);
   rows.push_back(row_of(heal, heal.label, command_for(frame, Act::HealAll, raft::kNone)));
-  for (const char* name : {"deliver_next", "deliver_all", "drop_all"}) {
+  for (const char* name : {"deliver_next", "deliver_round", "deliver_all", "drop_all"}) {
     if (!frame.waiting.is_shown || frame.waiting.messages == 0) break;
     const Control& move = control_named(name);
     rows.push_back({name, move.words(), move.tooltip, move.key, {}, {}});
@@ -251,7 +259,7 @@ Menu menu_of(const Frame& frame, const Selection& selection, MenuPage page, raft
     case MenuPage::Message:
       for (const MessageView& message : frame.messages) {
         if (message.id != selection.menu.message) continue;
-        menu.title = paper_name(message.message.type);
+        menu.title = lab::paper_name(message.message.type);
         add(message_offers(frame, message), menu.rows);
       }
       break;

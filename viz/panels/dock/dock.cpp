@@ -75,8 +75,8 @@ void draw_dock(const DockRoom& in) {
       return draw_rules(in);
     case Tab::Code:
       return draw_code(in);
-    case Tab::SpaceTime:
-      return draw_space_time(in.frame, in.chrome, in.selection, in.commands, in.ui, in.area);
+    case Tab::Moves:
+      return draw_moves(in);
     case Tab::Disk:
       return draw_disk(in.frame, in.selection, in.commands, in.ui, in.area);
     case Tab::Clients:
@@ -161,13 +161,26 @@ void draw_side_tabs(const Frame& frame, Selection& selection, Ui& ui, const Rect
   fill(ui.list(), area, ink(ui.theme().panel));
   Rect row = area.inset(6, 4);
   row.cut_left(4);
+  Passing<const DockTab*> tabs;
+  float spare = row.w - (sight.properties ? safety_mark_width(frame, ui, run) - 8 : 0);
   for (const DockTab& entry : kDockTabs) {
     const bool is_in_sight =
-        entry.tab == Tab::Member ? sight.inspector : entry.tab != Tab::Story || sight.story;
+        entry.tab == Tab::Member ? sight.inspector
+        : entry.tab == Tab::Moves
+            ? sight.story && (open == entry.tab || (frame.moves && !frame.moves->order.empty()))
+            : entry.tab != Tab::Story || sight.story;
     if (!entry.side || !is_in_sight || !selection.has_tab(entry.tab)) continue;
-    if (draw_tab(ui, row.cut_left(tab_width(ui, entry) - 8), Words("tab.") + entry.name, entry.label,
-                 open == entry.tab))
-      selection.open(entry.tab);
+    // The Rules tab and the caption link to the code.
+    if (entry.tab == Tab::Code && open != entry.tab && spare < tab_width(ui, entry) - 16) continue;
+    tabs.push_back(&entry);
+    spare -= tab_width(ui, entry) - 16;
+  }
+  const float gap =
+      std::clamp(spare / static_cast<float>(std::max<std::size_t>(tabs.size(), 1)), 0.0F, 8.0F);
+  for (const DockTab* entry : tabs) {
+    if (draw_tab(ui, row.cut_left(tab_width(ui, *entry) - 16 + gap), Words("tab.") + entry->name,
+                 entry->label, open == entry->tab))
+      selection.open(entry->tab);
   }
   if (sight.properties) draw_safety_mark(frame, selection, ui, row, run);
 }

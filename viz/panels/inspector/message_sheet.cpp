@@ -2,10 +2,10 @@
 
 #include <cctype>
 
+#include "lab/telling/message_words.h"
 #include "viz/actions/offers.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
-#include "viz/frame/message_names.h"
 #include "viz/frame/message_words.h"
 #include "viz/panels/inspector/sheet.h"
 #include "viz/panels/panels.h"
@@ -37,7 +37,7 @@ void draw_message_head(const Frame& frame, const Message& m, bool has_entries, c
   const Pen title = ui.semibold(type::kTitle, theme.text);
   const Pen etcd = ui.mono(type::kSmall, theme.muted);
   const Rect area = sheet.area;
-  draw_text(ui.list(), title, {area.x, sheet.y + 20}, paper_name(m.type));
+  draw_text(ui.list(), title, {area.x, sheet.y + 20}, lab::paper_name(m.type));
   sheet.y += 36;
   const Words second = Words("etcd: ") + raft::describe(m.type);
   draw_text(ui.list(), etcd, {area.x, sheet.y + 6}, second);
@@ -48,8 +48,14 @@ void draw_message_head(const Frame& frame, const Message& m, bool has_entries, c
   const Rgb color = m.term.is_zero() ? theme.muted : term_color(theme, m.term);
   const Pen way = ui.semibold(type::kBody, theme.text);
   const Pen says = ui.regular(type::kBody, theme.text);
-  Words words = words_of_message(m.type, m.reject, has_entries, m.heartbeat);
-  if (const Words name = Words(paper_name(m.type)) + ": "; words.starts_with(name)) {  // the title has it
+  raft::Message alike;  // a traced message has only the number of its entries
+  alike.type = m.type;
+  alike.reject = m.reject;
+  alike.heartbeat = m.heartbeat;
+  if (has_entries) alike.entries = std::vector<raft::Entry>(1);
+  Words words = lab::voice_of(alike);
+  if (const Words name = Words(lab::paper_name(m.type)) + ": ";
+      words.starts_with(name)) {  // the title has it
     words.erase(0, name.size());
     words[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(words[0])));
   }

@@ -117,6 +117,11 @@ float draw_gravest(const ViolationView& broken, CommandSink& commands, Ui& ui, V
   return box.h;
 }
 
+// One run says nothing about a changed rule, and the verdict beside it may be "Unsafe".
+Words safety_word(const Frame& frame, std::string_view run) {
+  return frame.broken.empty() ? Words(run) + (frame.bends_rules ? "so far" : "safe") : Words("violated");
+}
+
 }  // namespace
 
 void draw_tick_or_cross(Ui& ui, bool holds, Vec2 at, ImU32 color) {
@@ -125,14 +130,17 @@ void draw_tick_or_cross(Ui& ui, bool holds, Vec2 at, ImU32 color) {
   line(ui.list(), at + Vec2{-1.5F, 4}, at + Vec2{5, -4.5F}, color, 2);
 }
 
+float safety_mark_width(const Frame& frame, const Ui& ui, std::string_view run) {
+  return text_width(ui.semibold(type::kBody, 0), safety_word(frame, run)) + 42;
+}
+
 void draw_safety_mark(const Frame& frame, Selection& selection, Ui& ui, Rect row, std::string_view run) {
   const Theme& theme = ui.theme();
   const bool safe = frame.broken.empty();
   const Pen pen = ui.semibold(type::kBody, safe ? theme.good : theme.bad);
-  // One run says nothing about a changed rule, and the verdict beside it may be "Unsafe".
   const bool is_changed = frame.bends_rules;
-  const Words word = safe ? Words(run) + (is_changed ? "so far" : "safe") : Words("violated");
-  const Rect mark = row.cut_right(text_width(pen, word) + 42);
+  const Words word = safety_word(frame, run);
+  const Rect mark = row.cut_right(safety_mark_width(frame, ui, run));
   const Item it = ui.item("safety", mark);
   ui.call(safe && is_changed ? Words("No harm so far in this run")
           : safe             ? "Safe: all " + digits(frame.properties.size()) + " safety checks hold"

@@ -13,9 +13,9 @@ namespace {
 // A click near the beginning of a leader's term goes to its election.
 Steering seek_to(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, float x,
                  float reach) {
-  Steering seek = cmd::SeekTime{scale.time(x)};
+  Steering seek = scale.seek(x);
   for (const lab::LeaderTerm& leader : frame.leaders) {
-    const float away = std::fabs(scale.x(leader.from_us) - x);
+    const float away = std::fabs(scale.x(leader.from_us, leader.from_event) - x);
     if (away >= reach || leader.from_event > horizon.event) continue;
     reach = away;
     seek = cmd::SeekEvent{leader.from_event};
@@ -23,29 +23,15 @@ Steering seek_to(const Frame& frame, const TimeScale& scale, const TimeHorizon& 
   return seek;
 }
 
+void draw_note_marks(const Frame& frame, const TimeScale& scale, Ui& ui, float y) {
+  for (const lab::MoveList::Note& note : frame.moves->notes) {
+    if (!note.position || !frame.moves->scenario->moments[note.moment].name.empty()) continue;
+    const float x = scale.playhead(note.position->time_us, note.position->event);
+    fill(ui.list(), {x + 3, y - 4, 7, 7}, ink(ui.theme().text), 2);
+  }
+}
+
 }  // namespace
-
-const ActionTimes& action_times(const Frame& frame, Ui& ui) {
-  ActionTimes& times = ui.kept<ActionTimes>();
-  if (times.among == frame.actions) return times;
-  times = {frame.actions};
-  for (std::size_t i = 0; frame.actions != nullptr && i < frame.actions->size(); ++i) {
-    const lab::ActionMark& mark = (*frame.actions)[i];
-    times.last_us = std::max(times.last_us, mark.time_us.value_or(0));
-    if (mark.time_us && sim::is_move(mark.action.command)) times.moves_us.push_back(*mark.time_us);
-  }
-  std::sort(times.moves_us.begin(), times.moves_us.end());
-  return times;
-}
-
-std::int64_t rounded_end(const Frame& frame, Ui& ui) {
-  std::int64_t end = std::max({frame.time_us, action_times(frame, ui).last_us, std::int64_t{400'000}});
-  for (const lab::BranchView& branch : frame.branches) end = std::max(end, branch.end_us);
-  for (std::int64_t step = 500'000;; step *= 2) {
-    if (end <= step) return step;
-    if (end <= step + step / 2) return step + step / 2;
-  }
-}
 
 void draw_timeline(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui,
                    const Rect& area) {
@@ -58,7 +44,7 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   fill(list, area, ink(theme.panel));
   line(list, area.min(), {area.right(), area.y}, ink(theme.line));
   const float margin = ui.narrow() ? 16 : 24;
-  const TimeScale scale{area.x + margin, area.w - 2 * margin, rounded_end(frame, ui)};
+  const TimeScale scale = scale_of(frame, area.x + margin, area.w - 2 * margin);
   const TimeHorizon horizon = horizon_of(frame, selection.guide.asked);
 
   Rect below = area.inset(2, 0);
@@ -70,7 +56,12 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const Rect lanes = below.cut_top(has_two ? kTwoLanes : std::min(kOneLane, room)).inset(margin - 2, 0);
 
   const Pen pen = ui.regular(type::kSmall, theme.muted);
-  const Words end_words = text::seconds(scale.end_us, scale.end_us % 100'000 == 0 ? 1 : 2) + " s";
+  const int number = scale.moves != nullptr ? scale.moves->number_at(frame.event) : 0;
+  const Words end_words =
+      scale.moves == nullptr ? text::seconds(scale.end_us, scale.end_us % 100'000 == 0 ? 1 : 2) + " s"
+      : number == 0
+          ? digits(scale.moves->last_number()) + (scale.moves->last_number() == 1 ? " move" : " moves")
+          : "move " + digits(number) + " of " + digits(scale.moves->last_number());
   const Rect axis = below.h < 24 ? below.inset(0, 0.5F) : Rect{below.x, below.y + 4, below.w, 18};
   const float times_y = axis.center().y;
   const float end_x = lanes.right() - text_width(pen, end_words);
@@ -78,13 +69,7 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const Passing<BranchChip> branches =
       branch_chips(frame, selection, commands, ui, scale, {chips_x, axis.y, end_x - 8 - chips_x, axis.h});
   const Item it = ui.item("timeline", area.inset(margin - 12, 2), false);
-  const MoveStrip moves = move_strip(frame, scale.x(frame.time_us), ui, band);
-  const bool is_on_moves =
-      moves.box.contains(vec(it.gripped ? ImGui::GetIO().MouseClickedPos[0] : ImGui::GetIO().MousePos));
-  const bool is_taken =
-      draw_actions(frame, scale, horizon, is_on_moves ? Item() : it, commands, ui, band, moves.box) ||
-      is_on_moves;
-  draw_move_strip(frame, moves, is_on_moves ? it : Item(), commands, ui);
+  const bool is_taken = draw_actions(frame, scale, horizon, it, commands, ui, band);
   const float pointer = ImGui::GetIO().MousePos.x;
   if (!is_taken && (it.dragged || it.clicked))
     commands.steer(seek_to(frame, scale, horizon, pointer,
@@ -94,22 +79,17 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const float wheel = it.hovered ? ImGui::GetIO().MouseWheel : 0;
   if (wheel != 0) commands.steer(cmd::Step{wheel > 0 ? Direction::Back : Direction::Forward, true});
 
-  const auto [now_x, bracket] = draw_leader_lanes(frame, scale, horizon, ui, lanes);
+  draw_leader_lanes(frame, scale, horizon, ui, lanes);
+  if (frame.moves != nullptr) draw_note_marks(frame, scale, ui, lanes.bottom() + 1);
   draw_branches(branches, ui, lanes);
-  const Rect playhead{now_x - 1.5F, lanes.y - 4, 3, lanes.h + 6};
+  const Rect playhead{scale.playhead(frame.time_us, frame.event) - 1.5F, lanes.y - 4, 3, lanes.h + 6};
   fill(list, playhead.inset(-1, 0), ink(theme.panel), 2);
   fill(list, playhead, ink(theme.text), 1.5F);
   ui.region("playhead", playhead);
   draw_text(list, pen, {lanes.x, times_y}, "0 s");
   draw_text(list, pen, {end_x, times_y}, end_words);
-  // On a phone, the clock has the middle of this line.
-  const float free_x = std::max(bracket.x, ui.narrow() ? area.center().x + 34 : chips_x);
-  const Rect note{free_x, times_y - 6, std::min(bracket.right(), end_x - 8) - free_x, 12};
-  if (const char* words = note.w < 100 ? "no time" : "no time passes";
-      branches.empty() && text_width(pen, words) <= note.w) {
-    draw_text(list, pen, note.center(), words, Align::Center);
-    ui.region("timeline.instant", note);
-  }
+  if (scale.moves != nullptr)
+    ui.region("timeline.moves", {end_x - 2, times_y - 6, lanes.right() - end_x + 4, 12});
   if (!ui.narrow()) return;
   const Pen clock = ui.mono(type::kSmall, theme.text);
   const Words now = text::seconds(frame.time_us) + " s";

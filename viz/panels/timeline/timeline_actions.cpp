@@ -9,7 +9,6 @@
 #include <utility>
 #include <vector>
 
-#include "base/sort.h"
 #include "lab/telling/action_words.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
@@ -22,13 +21,14 @@ constexpr float kWidestLabel = 220;  // px
 constexpr float kLabelGap = 4;       // px between a tick and its words
 
 // In the order in which they get room for their words.
-enum class TickTone : std::uint8_t { Violation, Skipped, Fault, Other, Request };
+enum class TickTone : std::uint8_t { Violation, Skipped, Fault, Other, Request, Delivery };
 
 struct TimeTick {
   std::size_t index;  // in the frame's actions, or in its marks
   bool is_action;
   TickTone tone;
   sim::TimeUs time_us;
+  std::uint64_t event;
   std::string label;
   const char* noun = "";  // for several requests of its kind
   float x = 0;
@@ -92,20 +92,31 @@ struct PlacedTicks {
   }
 
   void add_actions(const Frame& frame, const TimeHorizon& horizon) {
-    for (std::size_t i = 0; frame.actions != nullptr && i < frame.actions->size(); ++i) {
-      const lab::ActionMark& mark = (*frame.actions)[i];
+    constexpr float kLeastNamedColumn = 56;
+    const lab::MoveList* list = frame.moves.get();
+    for (std::size_t at = 0; list != nullptr && at < list->order.size(); ++at) {
+      const lab::ActionMark& mark = list->action(at);
       if (!mark.time_us || *mark.time_us > source.scale.end_us) continue;
       if (horizon.hides_future() && *mark.time_us > horizon.time_us) continue;
-      if (sim::stands_in_for_time(mark.action.command) && !all.empty() &&
-          all.back().time_us == mark.time_us)
-        continue;
-      TimeTick& tick = all.emplace_back(tick_of(
-          mark.action.command, {i, true, {}, *mark.time_us, kept(action_label(mark, frame.names))}));
-      if (mark.state != lab::ActionMark::State::Failed) continue;
-      tick.tone = TickTone::Skipped;
-      tick.label += ": " + mark.why;
+      const bool has_failed = mark.state == lab::ActionMark::State::Failed;
+      TimeTick tick{list->order[at],
+                    true,
+                    TickTone::Delivery,
+                    *mark.time_us,
+                    mark.event != 0 ? mark.event : raft::kNoLimit,
+                    {}};
+      if (sim::stands_in_for_time(mark.action.command) && source.scale.moves != nullptr) {
+        if (mark.action.press == lab::Press::Same || has_failed || source.scale.column < 2) continue;
+        if (source.scale.column >= kLeastNamedColumn) tick.label = list->label_of(list->move_of(at));
+        tick.label.resize(std::min(tick.label.size(), tick.label.find(':')));
+      } else {
+        tick.label = kept(action_label(mark, frame.names));
+        tick = tick_of(mark.action.command, std::move(tick));
+        if (has_failed) tick.tone = TickTone::Skipped;
+        if (has_failed && source.scale.moves == nullptr) tick.label += ": " + mark.why;
+      }
+      all.push_back(std::move(tick));
     }
-    base::sort_stably(all, [](const TimeTick& a, const TimeTick& b) { return a.time_us < b.time_us; });
   }
 
   // Returns false if the mark needs no tick of its own.
@@ -113,8 +124,10 @@ struct PlacedTicks {
     using Kind = lab::Mark::Kind;
     const lab::Mark& mark = frame.marks[index];
     if (mark.kind == Kind::Leader || mark.kind == Kind::Commit) return false;
-    TimeTick tick{index, false, TickTone::Fault, mark.time_us, {}};
+    TimeTick tick{index, false, TickTone::Fault, mark.time_us, mark.event, {}};
     if (mark.command != nullptr) {
+      if (source.scale.moves != nullptr && source.scale.moves->column_at(mark.event) != nullptr)
+        return false;
       // The restarts that apply new settings are part of their action.
       if (!mark.command->settings.empty() && mark.command->kind != sim::Command::Kind::Configure)
         return false;
@@ -126,8 +139,10 @@ struct PlacedTicks {
                                                 : kept(server_name(frame, mark.node) + " stops");
       if (mark.kind == Kind::Violation) tick.tone = TickTone::Violation;
     }
-    const auto after = std::ranges::partition_point(
-        all, [&](const TimeTick& other) { return other.time_us <= tick.time_us; });
+    const auto after = std::ranges::partition_point(all, [&](const TimeTick& other) {
+      return other.time_us < tick.time_us || (other.time_us == tick.time_us &&
+                                              (source.scale.moves == nullptr || other.event <= tick.event));
+    });
     const float x = source.scale.x(tick.time_us);
     for (auto other = after; other != all.begin() && x - source.scale.x((--other)->time_us) < 1;) {
       const bool is_its_action =
@@ -146,8 +161,12 @@ struct PlacedTicks {
       const float reach = std::min(widest, text_width(pen, first->label)) + 2 * kLabelGap;
       const char* noun = first->noun;
       auto end = first + 1;
-      for (; end != all.end() && first->tone >= TickTone::Fault; ++end) {
-        if (end->tone < TickTone::Fault || (end->tone == TickTone::Request) != is_request) break;
+      for (; end != all.end() && first->tone >= TickTone::Fault && first->tone != TickTone::Delivery;
+           ++end) {
+        if (end->tone < TickTone::Fault || end->tone == TickTone::Delivery ||
+            (source.scale.column > 12 && end->x > first->x) ||
+            (end->tone == TickTone::Request) != is_request)
+          break;
         // A run of requests may be any length.
         if (end->x - (is_request ? end - 1 : first)->x > reach) break;
         if (std::string_view(end->noun) != noun) noun = "requests";
@@ -167,7 +186,7 @@ struct PlacedTicks {
 
   void place(const Pen& pen, const Rect& band) {
     for (TimeTick& one : all) {
-      one.last_x = one.x = source.scale.x(one.time_us);
+      one.last_x = one.x = source.scale.x(one.time_us, one.event);
       one.from = one.x - 1;
       one.to = one.x + 1;
       one.words.clear();
@@ -179,7 +198,7 @@ struct PlacedTicks {
                return from < other.second + kLabelGap && other.first < to + kLabelGap;
              });
     };
-    for (int tone = 0; tone <= static_cast<int>(TickTone::Request); ++tone) {
+    for (int tone = 0; tone <= static_cast<int>(TickTone::Delivery); ++tone) {
       for (auto one = all.begin(); one != all.end(); ++one) {
         if (static_cast<int>(one->tone) != tone || one->words.empty()) continue;
         const float width = kLabelGap + text_width(pen, one->words);
@@ -189,7 +208,8 @@ struct PlacedTicks {
         const auto next =
             std::find_if(one + 1, all.end(), [](const TimeTick& t) { return !t.words.empty(); });
         const bool is_in_the_way = next != all.end() && next->x < one->x + width + kLabelGap;
-        if (fits_before && (!fits_after || (is_in_the_way && one->last_x == one->x))) {
+        if (fits_before && source.scale.moves == nullptr &&
+            (!fits_after || (is_in_the_way && one->last_x == one->x))) {
           one->from = one->x - width;
         } else if (fits_after) {
           one->to = one->x + width;
@@ -267,7 +287,7 @@ void drag_action(const TimeTick& held, const TimeScale& scale, const Item& grip,
 }  // namespace
 
 bool draw_actions(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, const Item& grip,
-                  CommandSink& commands, Ui& ui, const Rect& band, const Rect& covered) {
+                  CommandSink& commands, Ui& ui, const Rect& band) {
   PlacedTicks& placed = ui.kept<PlacedTicks>();
   const bool begins = !std::exchange(placed.is_gripped, grip.gripped) && grip.gripped;
   if (!grip.gripped || !frame.editable) placed.held.reset();
@@ -275,9 +295,13 @@ bool draw_actions(const Frame& frame, const TimeScale& scale, const TimeHorizon&
   const ImGuiIO& io = ImGui::GetIO();
   const float reach = ui.narrow() ? kTouchTarget / 2 : 7;
   const Rect reached = ui.narrow() ? band.inset(0, -2) : band;
+  // The list of moves changes those, because they have no time of their own.
+  const auto is_in_column = [&](const TimeTick& tick) {
+    return scale.moves != nullptr && scale.moves->column_at(tick.event) != nullptr;
+  };
   if (begins && frame.editable) {
     const TimeTick* pressed = placed.at(vec(io.MouseClickedPos[0]), reached, reach);
-    if (pressed != nullptr && pressed->is_action) placed.held = pressed->index;
+    if (pressed != nullptr && pressed->is_action && !is_in_column(*pressed)) placed.held = pressed->index;
   }
   const TimeTick* pointed =
       grip.hovered && !grip.dragged ? placed.at(vec(io.MousePos), reached, reach) : nullptr;
@@ -287,9 +311,9 @@ bool draw_actions(const Frame& frame, const TimeScale& scale, const TimeHorizon&
   }
   for (const std::size_t i : placed.drawn) {
     const TimeTick& one = placed.all[i];
-    if (covered.empty() || one.to < covered.x || one.from > covered.right())
-      draw_tick(one, &one == pointed || &one == held, ui, band);
+    draw_tick(one, &one == pointed || &one == held, ui, band);
   }
+  if (pointed != nullptr && pointed->is_action && is_in_column(*pointed)) pointed = nullptr;
   if (pointed != nullptr && !ui.popup_is_open() && io.MouseSource != ImGuiMouseSource_TouchScreen) {
     ui.tooltip_now(!pointed->is_action ? Words(frame.marks[pointed->index].text)
                    : frame.editable    ? Words(pointed->label) + ". Click to edit, or drag to another time."

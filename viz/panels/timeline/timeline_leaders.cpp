@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <iterator>
-#include <span>
 #include <utility>
 #include <vector>
 
@@ -22,53 +20,6 @@ struct LaneSpan {
   Edge from;
   Edge until;      // its event is kNoLimit if it has not ended
   bool is_second;  // began while the first lane was taken
-};
-
-// Moves by hand take no time, so whole terms may pass in one instant. Each change of leader there gets some room, to
-// the left of the instant.
-class LaneScale {
- public:
-  LaneScale(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui)
-      : scale_(scale), instants_(action_times(frame, ui).moves_us) {
-    if (instants_.empty()) return;
-    for (const lab::LeaderTerm& leader : frame.leaders) {
-      if (leader.from_event <= horizon.event) edges_.emplace_back(leader.from_us, leader.from_event);
-      if (leader.until_event != 0 && leader.until_event <= horizon.event)
-        edges_.emplace_back(leader.until_us, leader.until_event);
-    }
-    std::ranges::sort(edges_);
-  }
-
-  float x(Edge edge) const {
-    constexpr float kMaxWidth = 104;  // px, for "S1 leads term 10"
-    constexpr float kShare = 0.7F;    // of the way back to the change before
-    const float instant = scale_.x(edge.first);
-    if (!std::ranges::binary_search(instants_, edge.first)) return instant;
-    const auto at = [&](Edge wanted) { return std::ranges::lower_bound(edges_, wanted); };
-    const auto first = at({edge.first, 0});
-    const auto last = at({edge.first + 1, 0});
-    if (first == last) return instant;
-    const float room =
-        instant - (first == edges_.begin() ? scale_.left : scale_.x(std::prev(first)->first));
-    const float width = std::min(kMaxWidth, kShare * room / static_cast<float>(last - first));
-    return instant - width * static_cast<float>(last - at(edge));
-  }
-
-  // From the first change of leader in each such instant to the instant itself.
-  Passing<std::pair<float, float>> stretches() const {
-    Passing<std::pair<float, float>> all;
-    for (const Edge& edge : edges_) {
-      const float instant = scale_.x(edge.first);
-      if (x(edge) < instant && (all.empty() || all.back().second != instant))
-        all.emplace_back(x(edge), instant);
-    }
-    return all;
-  }
-
- private:
-  TimeScale scale_;
-  std::span<const std::int64_t> instants_;
-  Passing<Edge> edges_;
 };
 
 Passing<LaneSpan> lane_spans(const Frame& frame, const TimeHorizon& horizon) {
@@ -131,8 +82,8 @@ bool leaders_overlap(const Frame& frame, const TimeHorizon& horizon) {
   return std::ranges::any_of(spans, &LaneSpan::is_second);
 }
 
-DrawnLanes draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui,
-                             const Rect& area) {
+void draw_leader_lanes(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, Ui& ui,
+                       const Rect& area) {
   constexpr float kOlderStrip = 5;  // px of an older leader that stay visible in a single lane
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
@@ -143,13 +94,13 @@ DrawnLanes draw_leader_lanes(const Frame& frame, const TimeScale& scale, const T
   const Rect second{area.x, area.y + below, area.w, area.h - below};
   fill(list, first, ink(theme.raised), 3);
   if (is_split) fill(list, second, ink(theme.raised), 3);
-  const LaneScale lanes(frame, scale, horizon, ui);
-  const float now = lanes.x({frame.time_us, frame.event + 1});
+  const auto x_of = [&](Edge edge) { return scale.x(edge.first, edge.second); };
+  const float now = scale.playhead(frame.time_us, frame.event);
   float last_x = -1;
   for (std::size_t i = 0; i < spans.size(); ++i) {
     const LaneSpan& span = spans[i];
-    const float from = lanes.x(span.from);
-    const float to = lanes.x(span.until);
+    const float from = x_of(span.from);
+    const float to = x_of(span.until);
     if (span.leader == nullptr && to <= from) continue;
     if (to - from < 0.5F && std::fabs(to - last_x) < 0.5F) continue;  // on the same pixel
     last_x = to;
@@ -166,7 +117,7 @@ DrawnLanes draw_leader_lanes(const Frame& frame, const TimeScale& scale, const T
     Rect room = box;
     for (std::size_t k = i + 1; k < spans.size() && spans[k].from < span.until; ++k) {
       if (!is_split || spans[k].is_second == span.is_second)
-        room.w = std::min(room.w, lanes.x(spans[k].from) - from);
+        room.w = std::min(room.w, x_of(spans[k].from) - from);
     }
     write_span(frame, span, room, ui);
     const bool is_pointed = box.contains(vec(ImGui::GetIO().MousePos)) && ImGui::IsWindowHovered();
@@ -180,14 +131,6 @@ DrawnLanes draw_leader_lanes(const Frame& frame, const TimeScale& scale, const T
             : server_name(frame, span.leader->node) + " leads term " + digits(span.leader->term.value()),
         text::seconds(span.from.first) + " – " + text::seconds(span.until.first) + " s");
   }
-  Rect bracket;
-  for (const auto& [from, to] : lanes.stretches()) {
-    bracket = {from, area.bottom() - 1, to - from, 4};
-    for (const Vec2 point : {bracket.min(), {from, bracket.bottom()}, bracket.max(), {to, bracket.y}})
-      list->PathLineTo(im(point));
-    stroke_path(list, ink(theme.text), 1);
-  }
-  return {now, bracket};
 }
 
 }  // namespace raftarium::viz

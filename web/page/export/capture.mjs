@@ -50,6 +50,8 @@ function fieldsFor(choices, moment) {
   const select = (options, value) => Object.assign(element('select', {},
     ...options.map(([one, label]) => element('option', { value: one }, label))), { value });
   const seconds = (us) => element('input', { type: 'number', min: 0, step: 'any', value: us / 1e6 });
+  const [firstMove, lastMove] = (moment.get('range') ?? '').split('-');
+  const move = (value) => element('input', { type: 'number', min: 1, value });
   return {
     motif: ['Show', select(choices.motif, 'stage')],
     steps: ['Show', select([['one', 'This step'], ['all', 'All steps']], 'one')],
@@ -59,6 +61,8 @@ function fieldsFor(choices, moment) {
     at: ['Time (s)', seconds(nowUs)],
     from: ['From (s)', seconds(fromUs)],
     to: ['To (s)', seconds(toUs)],
+    first: ['From move', move(firstMove)],
+    last: ['To move', move(lastMove)],
     speed: ['Speed', select(choices.speed, 0)],
   };
 }
@@ -101,14 +105,16 @@ export async function showCapture(name, session, moment, { dark, download }) {
   // Gives the fields to the program. Returns the format, or undefined if a field is wrong.
   function preview(step = value('steps') === 'one' ? ownStep : 0) {
     const format = formats[value('format')];
-    const ofRun = ['motif', 'captions', ...(format.moves ? ['from', 'to', 'speed'] : ['at'])];
+    const range = new URLSearchParams(moment).has('range') ? ['first', 'last'] : ['from', 'to'];
+    const ofRun = ['motif', 'captions', ...(format.moves ? [...range, 'speed'] : ['at'])];
     const shown = ['format', 'size', ...(stepCount ? ['steps'] : ofRun)];
     for (const [field, [, input]] of Object.entries(fields)) input.parentElement.hidden = !shown.includes(field);
     if (!isSizeChosen) fields.size[1].value = stepCount ? sizeOfSteps : format.size ?? usualSize;
     const scale = format.vector ? 1 : sizes[value('size')];
     const [width, height] = value('size').split('x').map((pixels) => Number(pixels) / scale);
     const times = (format.moves ? ['from', 'to'] : ['at', 'at']).map((field) => Math.round(value(field) * 1e6));
-    give(module, `${value('motif')}\n${stepCount ? '' : moment}`);
+    const view = moment.replace(/&range=[^&]*/, () => `&range=${value('first')}-${value('last')}`);
+    give(module, `${value('motif')}\n${stepCount ? '' : view}`);
     told.textContent = module.UTF8ToString(module._capture_set(width, height, scale, ...times,
       Number(value('speed')), rate, value('captions') !== '', dark, step, Boolean(format.moves)));
     if (!format.moves) told.textContent = told.textContent.replace(/^from:/, 'at:');

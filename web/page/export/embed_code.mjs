@@ -7,7 +7,7 @@ import { copy } from '../share.mjs';
 export function embedCode(address) {
   const url = new URL(address);
   const query = new URLSearchParams({ embed: '1' });
-  for (const name of ['scenario', 'v', 't', 'replay', 'from', 'stage', 'theme']) {
+  for (const name of ['scenario', 'v', 't', 'event', 'replay', 'from', 'stage', 'theme']) {
     if (url.searchParams.has(name)) query.set(name, url.searchParams.get(name));
   }
   const title = (query.get('replay') || 'A Raft cluster').replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);

@@ -43,16 +43,19 @@ std::string as_markdown(const std::string& text) {
   return markdown;
 }
 
+// Stored links have it, so it is a part of their format.
+constexpr const char* kButtonAroundScenario = "Explore";
+
 // A lesson of one step, which only introduces the scenario.
 base::Result<OwnTask> lesson_around(const std::string& file, const base::Result<lab::Scenario>& scenario) {
   if (!scenario) return scenario.error();
   const std::string title = as_markdown(scenario->title);
   const std::string about =
       scenario->description.empty() ? "A scenario to explore." : as_markdown(scenario->description);
-  std::string markdown =
-      base::text("# ", title, "\n\n", about, "\n\n## ", title, "\n\n", about, "\n\n```json\n",
-                 lab::to_json(lab::without_release(*scenario), false), "\n```\n\n```raftarium\n",
-                 R"({"button": "Explore", "show": ["story", "logs", "timeline"]})", "\n```\n");
+  std::string markdown = base::text("# ", title, "\n\n", about, "\n\n## ", title, "\n\n", about,
+                                    "\n\n```json\n", lab::to_json(lab::without_release(*scenario), false),
+                                    "\n```\n\n```raftarium\n", R"({"button": ")", kButtonAroundScenario,
+                                    R"(", "show": ["story", "logs", "timeline"]})", "\n```\n");
   if (const auto lesson = lab::parse_lesson(file, markdown); !lesson) return lesson.error();
   // The ending keeps it apart from a built-in lesson of the same name.
   return OwnTask{own_name(stem(file) + kScenarioEnding), true, std::move(markdown)};
@@ -96,8 +99,9 @@ base::Result<OwnTask> read_own_task(const std::string& file, std::string_view by
 const lab::Scenario* assigned_scenario(const lab::Lesson& lesson) {
   if (!lesson.name.ends_with(kScenarioEnding) || lesson.steps.size() != 1) return nullptr;
   const lab::LessonStep& step = lesson.steps.front();
-  return step.scenario && step.button == "Explore" && !step.goal && step.acts.empty() ? &*step.scenario
-                                                                                      : nullptr;
+  return step.scenario && step.button == kButtonAroundScenario && !step.goal && step.acts.empty()
+             ? &*step.scenario
+             : nullptr;
 }
 
 base::Result<std::string> to_link(const std::vector<OwnTask>& tasks) {

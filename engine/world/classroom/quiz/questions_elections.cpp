@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "classroom/quiz/questions_parts.h"
+#include "lab/telling/message_words.h"
 
 namespace raftarium::classroom {
 
@@ -47,12 +48,15 @@ std::optional<Question> ask_about_vote(const Asker& asker, VotePair pair, bool h
   const bool down = !asker.runs(pair.voter);
   if (vote == nullptr && !down) return std::nullopt;
 
-  const std::string newer = "No: " + voter + "'s log is more up to date";
+  const auto no = [&](raft::Refusal reason) {
+    return "No: " + lab::fill_vote_refusal(lab::words_of_vote_refusal(reason).clause, voter, {});
+  };
+  const std::string newer = no(raft::Refusal::LogBehind);
   const bool leader_blocks = asker.world.config().uses(raft::DialectOption::LeaderBlocksVotes);
   const std::string given =
-      "No: " + voter + " has already voted in that term" + (leader_blocks ? ", or follows its leader" : "");
-  const std::string loyal = "No: " + voter + " has just heard from a leader";
-  const std::string late = "No: " + voter + "'s term is higher";
+      no(raft::Refusal::VotedForAnother) + (leader_blocks ? ", or follows its leader" : "");
+  const std::string loyal = no(raft::Refusal::LeaderLease);
+  const std::string late = no(raft::Refusal::StaleTerm);
   const std::string silent = "No: " + voter + " is down";
   std::string right = "Yes";
   switch (down ? raft::Refusal::None : vote->refusal) {

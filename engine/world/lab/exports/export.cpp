@@ -13,6 +13,7 @@
 #include "lab/telling/narration_fold.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/run.h"
+#include "lab/timeline/timeline.h"
 
 namespace raftarium::lab {
 
@@ -86,8 +87,8 @@ std::string markdown_paragraph(const std::string& text) {
 // The story puts the name of a moment between asterisks and spaces, which Markdown would show as they are.
 std::string markdown_event(const Scenario& scenario, const std::string& what) {
   for (const NamedMoment& moment : scenario.moments) {
-    if (what == "** " + moment.name + " **")
-      return "**" + for_markdown(std::string(base::trimmed(moment.name))) + "**";
+    if (what == "** " + heading_of(moment) + " **")
+      return "**" + for_markdown(std::string(base::trimmed(heading_of(moment)))) + "**";
   }
   return for_markdown(what);
 }
@@ -316,6 +317,12 @@ void write_markdown(const Scenario& scenario, const ExportOptions& options, Expo
 
 void write_diagram(const Scenario& scenario, const ExportOptions& options, ExportText& out) {
   SpaceTimeDiagram diagram(scenario, options);
+  if (std::ranges::any_of(scenario.actions,
+                          [](const Action& one) { return one.step || sim::is_move(one.command); })) {
+    Timeline played(scenario);
+    played.run_until(std::min(options.until_us, scenario.end_us()));
+    diagram.make_room_for(played.moves());
+  }
   each_moment(scenario, options, [&](const Run& run) { diagram.add(run.world()); });
   diagram.write(out);
 }

@@ -16,6 +16,7 @@ constexpr std::int64_t kTop = 96;
 constexpr std::int64_t kLane = 72;  // distance between two members
 constexpr std::int64_t kPixelsPerSecond = 640;
 constexpr std::int64_t kMostWidth = 16'000;
+constexpr sim::TimeUs kColumnUs = 150'000;  // the width of a move
 
 // Terms cycle through these colours, as on the stage.
 constexpr std::array kTermColours{"#6B7788", "#A66F00", "#1F7FB8", "#A04D7E",
@@ -106,13 +107,37 @@ std::int64_t SpaceTimeDiagram::y(raft::NodeId node) const {
   return kTop + static_cast<std::int64_t>(node.value() - 1) * kLane;
 }
 
+void SpaceTimeDiagram::make_room_for(std::shared_ptr<const MoveList> moves) {
+  const auto columns_before = [&](sim::TimeUs time_us) {
+    return std::ranges::lower_bound(moves->columns, time_us, {}, &MoveList::Column::time_us) -
+           moves->columns.begin();
+  };
+  if (columns_before(end_us_ + 1) == columns_before(options_.from_us)) return;
+  options_.from_us += kColumnUs * columns_before(options_.from_us);
+  end_us_ += kColumnUs * columns_before(end_us_ + 1) + kColumnUs / 2;
+  for (auto& lane : lanes_) lane = {{options_.from_us, end_us_, raft::Term(), "running"}};
+  moves_ = std::move(moves);
+}
+
 void SpaceTimeDiagram::add(const sim::World& world) {
+  const sim::TimeUs now_us =
+      world.now_us() +
+      (moves_ ? kColumnUs * static_cast<sim::TimeUs>(moves_->columns_by(world.moments())) : 0);
   // The lane of an added server begins now.
   for (; members_ < world.config().members; ++members_)
-    lanes_.emplace_back().push_back(
-        {std::max(world.now_us(), options_.from_us), end_us_, raft::Term(), "running"});
-  for (const sim::Event& event : world.events()) note(event);
-  note_spans(world);
+    lanes_.emplace_back().push_back({std::max(now_us, options_.from_us), end_us_, raft::Term(), "running"});
+  if (moves_) trace_.note(world);
+  const bool is_move = moves_ && moves_->column_at(world.moments()) != nullptr;
+  for (sim::Event event : world.events()) {
+    if (event.kind == sim::Event::Kind::Acted && is_move && sim::is_move(*event.command)) continue;
+    if (moves_) event.time_us = now_us;
+    const auto arrow = in_flight_.find(event.message_id);
+    if (const TracedMessage* message =
+            is_move && arrow != in_flight_.end() ? trace_.find(event.message_id) : nullptr)
+      arrow->second.label = label_of(*message, world.config());
+    note(event);
+  }
+  note_spans(world, now_us);
 }
 
 void SpaceTimeDiagram::note(const sim::Event& event) {
@@ -167,7 +192,7 @@ void SpaceTimeDiagram::note(const sim::Event& event) {
   }
 }
 
-void SpaceTimeDiagram::note_spans(const sim::World& world) {
+void SpaceTimeDiagram::note_spans(const sim::World& world, sim::TimeUs time_us) {
   for (const raft::NodeId node : world.members()) {
     const auto& lane = lanes_[node.value() - 1];
     const member::Member& member = world.member(node);
@@ -175,7 +200,7 @@ void SpaceTimeDiagram::note_spans(const sim::World& world) {
     const char* look = world.process(node) == sim::ProcessState::Crashed  ? "crashed"
                        : world.process(node) == sim::ProcessState::Paused ? "paused"
                                                                           : "running";
-    note_span(node, world.now_us(), term, look);
+    note_span(node, time_us, term, look);
   }
 }
 
@@ -201,21 +226,36 @@ void SpaceTimeDiagram::write(ExportText& out) const {
          "<path d=\"M1 1 L7 7 M7 1 L1 7\" stroke=\"#c4352b\"/></marker></defs>\n"
       << "<text x=\"16\" y=\"26\" font-size=\"16\" font-weight=\"600\">" << base::xml_text(title_)
       << "</text>\n";
-  // Grid lines at round times, at least 80 pixels apart.
-  sim::TimeUs spacing = 1000;
-  for (const sim::TimeUs factor : {5, 2, 5, 2, 5, 2, 5, 2}) {
-    if (x(options_.from_us + spacing) - left_ < 80) spacing *= factor;
-  }
-  for (sim::TimeUs at = options_.from_us / spacing * spacing; at <= end_us_; at += spacing) {
-    if (at < options_.from_us) continue;
-    out << "<line class=\"grid\" x1=\"" << x(at) << "\" x2=\"" << x(at) << "\" y1=\"" << kTop - 24
-        << "\" y2=\"" << bottom + 24 << "\"/><text class=\"muted mono\" text-anchor=\"middle\" x=\""
-        << x(at) << "\" y=\"" << bottom + 44 << "\">" << base::seconds(at) << "</text>\n";
-  }
+  write_grid(out, bottom);
   write_lanes(out);
   write_arrows(out);
   write_marks(out);
   out << "</svg>\n";
+}
+
+// At the moves, or else at round times, at least 80 pixels apart.
+void SpaceTimeDiagram::write_grid(ExportText& out, std::int64_t bottom) const {
+  const auto write_line = [&](sim::TimeUs at, const std::string& words) {
+    if (at < options_.from_us || at > end_us_) return;
+    out << "<line class=\"grid\" x1=\"" << x(at) << "\" x2=\"" << x(at) << "\" y1=\"" << kTop - 24
+        << "\" y2=\"" << bottom + 24 << "\"/><text class=\"muted mono\" text-anchor=\"middle\" x=\""
+        << x(at) << "\" y=\"" << bottom + 44 << "\">" << words << "</text>\n";
+  };
+  if (moves_) {
+    sim::TimeUs room_us = 0;
+    for (const MoveList::Column& column : moves_->columns) {
+      const int number = moves_->moves[column.move].number;
+      write_line(column.time_us + (room_us += kColumnUs),
+                 number == 0 ? "setup" : "move " + std::to_string(number));
+    }
+    return;
+  }
+  sim::TimeUs spacing = 1000;
+  for (const sim::TimeUs factor : {5, 2, 5, 2, 5, 2, 5, 2}) {
+    if (x(options_.from_us + spacing) - left_ < 80) spacing *= factor;
+  }
+  for (sim::TimeUs at = options_.from_us / spacing * spacing; at <= end_us_; at += spacing)
+    write_line(at, base::seconds(at));
 }
 
 void SpaceTimeDiagram::write_lanes(ExportText& out) const {
@@ -250,6 +290,9 @@ void SpaceTimeDiagram::write_arrows(ExportText& out) const {
         << "\"><title>" << base::xml_text(names_.of(arrow.from)) << " to "
         << base::xml_text(names_.of(arrow.to)) << ": " << base::xml_text(arrow.title)
         << "</title></line>\n";
+    if (arrow.label.empty()) continue;
+    out << "<text text-anchor=\"end\" x=\"" << to_x - 12 << "\" y=\""
+        << to_y + (to_y > y(arrow.from) ? -14 : 22) << "\">" << base::xml_text(arrow.label) << "</text>\n";
   }
 }
 
@@ -271,7 +314,7 @@ void SpaceTimeDiagram::write_marks(ExportText& out) const {
     const std::int64_t cx = x(mark.time_us);
     const std::int64_t cy = y(mark.node);
     const std::string_view look = mark.look;
-    out << "<g class=\"" << look << "\"><title>" << base::seconds(mark.time_us) << ' '
+    out << "<g class=\"" << look << "\"><title>" << (moves_ ? "" : base::seconds(mark.time_us) + ' ')
         << base::xml_text(mark.title) << "</title>";
     if (look == "leader") {
       out << "<path d=\"M" << cx << ' ' << cy - 9 << " l8 4.5 v9 l-8 4.5 l-8 -4.5 v-9 z\"/>";

@@ -27,6 +27,14 @@ inline constexpr std::size_t kMaxMomentText = 400;            // characters
 inline constexpr std::size_t kMaxDescription = 4000;          // characters
 inline constexpr sim::TimeUs kMaxDurationUs = 3'600'000'000;  // one virtual hour
 
+// How the user has made an action, if one press has made several. It has no effect on the run.
+enum class Press : std::uint8_t {
+  Own,
+  Round,  // the first one of "One round"
+  All,    // the first one of "Deliver all"
+  Same,   // the press of the action before it
+};
+
 struct Action {
   sim::Command command;
   // When the action takes place: at a time, or some time after a trigger. In a recording, it also has the number of
@@ -38,6 +46,7 @@ struct Action {
   // Its place within its instant. Unlike `step`, it stays valid when settings or other actions change. Without one, a
   // timed action comes first in its instant.
   std::optional<sim::Place> follows{};
+  Press press = Press::Own;
 };
 
 struct Expectation {
@@ -59,7 +68,7 @@ struct NamedMoment {
   // At a time, after all its events; or some time after a trigger. With at_us = 0, directly at the trigger.
   sim::TimeUs at_us = 0;
   std::optional<Trigger> when;
-  std::string name;                     // "On a majority"
+  std::string name;                     // "On a majority"; empty for a note, which belongs to one branch
   std::string say;                      // what to look at, or a question that the next seconds answer
   std::optional<sim::Place> follows{};  // with a time: its place within that instant, instead of the end
 };
@@ -71,6 +80,7 @@ struct Recording {
   std::optional<std::uint64_t> events;  // how many happened until then, if known
   std::vector<std::string> trail;       // every event in words, up to kMaxTrail; may be empty
   std::string release{};                // that made it (release.h); empty if unknown
+  bool is_at_event = false;             // see Position
 };
 inline constexpr std::size_t kMaxTrail = 20'000;
 inline constexpr std::size_t kMaxTrailBytes =
@@ -89,6 +99,7 @@ struct Scenario {
   std::optional<Recording> recording{};
   // From reading its settings, such as one without effect in a file of an earlier version. They are not saved.
   std::vector<std::string> warnings{};
+  std::optional<NamedMoment> start{};  // where it opens and a replay begins; it has only a time and a place
 
   // How long it runs without a screen: until the recording ends, or for the scenario's duration.
   sim::TimeUs end_us() const { return recording ? recording->at_us : duration_us; }

@@ -221,9 +221,18 @@ void check_message(json::FieldReader& reader, const std::string& path, const Act
 
 // All fields of all actions, to check one whose "do" is missing or wrong.
 json::Words fields_of_actions() {
-  json::Words fields = with_times({"do", "when", "step", "skip", "follows"}, {"at", "after"});
+  json::Words fields = with_times({"do", "when", "step", "skip", "follows", "press"}, {"at", "after"});
   for (std::size_t i = 0; i < sim::kCommandKinds; ++i) add_fields_of(static_cast<Kind>(i), fields);
   return fields;
+}
+
+Press read_press(json::FieldReader& reader, const json::Json& action, const std::string& path) {
+  const std::string word = reader.text(action, path, "press", 40, false);
+  const auto found = std::ranges::find(kPressWords, word);
+  if (found != kPressWords.end()) return static_cast<Press>(found - kPressWords.begin());
+  if (!word.empty())
+    reader.complain(path + ".press", "expected own, round, all or same, got \"" + word + '"');
+  return Press::Own;
 }
 
 void read_action(json::FieldReader& reader, const json::Json& action, const std::string& path,
@@ -237,11 +246,12 @@ void read_action(json::FieldReader& reader, const json::Json& action, const std:
     const auto kind = static_cast<Kind>(i);
     all.emplace_back(sim::describe(kind));
     if (wanted != all.back()) continue;
-    json::Words known = with_when({"do", "step", "skip", "follows"}, action);
+    json::Words known = with_when({"do", "step", "skip", "follows", "press"}, action);
     add_fields_of(kind, known);
     if (!reader.is_object(action, path, known)) return;
     Action read;
     read.skip = reader.text(action, path, "skip", 2000, false);
+    read.press = read_press(reader, action, path);
     // An action may be skipped because its server is missing.
     Scenario largest;
     if (!read.skip.empty()) {
@@ -346,16 +356,26 @@ void read_named_moment(json::FieldReader& reader, const json::Json& value, const
   NamedMoment moment;
   moment.follows = read_place(reader, value, path, scenario.cluster.names, true);
   read_when(reader, value, path, scenario, moment);
-  moment.name = reader.text(value, path, "name", 60, true);
+  moment.name = reader.text(value, path, "name", 60, value.contains("name"));
   moment.say = reader.text(value, path, "say", kMaxMomentText, true);
   scenario.moments.push_back(std::move(moment));
+}
+
+void read_start(json::FieldReader& reader, const json::Json& root, Scenario& scenario) {
+  const auto found = root.find("start");
+  if (found == root.end() || !reader.is_object(*found, "start", with_times({"follows"}, {"at"}))) return;
+  NamedMoment& start = scenario.start.emplace();
+  start.follows = read_place(reader, *found, "start", scenario.cluster.names, true);
+  read_when(reader, *found, "start", scenario, start);
 }
 
 void read_recording(json::FieldReader& reader, const json::Json& root, Scenario& scenario) {
   const auto found = root.find("recording");
   if (found == root.end()) return;
   const std::string path = "recording";
-  if (!reader.is_object(*found, path, with_times({"digest", "events", "release", "trail"}, {"at"}))) return;
+  if (!reader.is_object(*found, path,
+                        with_times({"digest", "events", "at_event", "release", "trail"}, {"at"})))
+    return;
   Recording recording;
   recording.at_us = reader.time(*found, path, "at", kMaxDurationUs).value_or(scenario.duration_us);
   if (recording.at_us > scenario.duration_us) {
@@ -371,6 +391,7 @@ void read_recording(json::FieldReader& reader, const json::Json& root, Scenario&
   if (const auto events = reader.integer(*found, path, "events", 0, 1'000'000'000'000)) {
     recording.events = static_cast<std::uint64_t>(*events);
   }
+  recording.is_at_event = reader.truth(*found, path, "at_event").value_or(false);
   recording.release = reader.text(*found, path, "release", kMaxRelease, false);
   if (const json::Json* trail = reader.array(*found, path, "trail", kMaxTrail)) {
     for (std::size_t i = 0; i < trail->size(); ++i) {
@@ -410,7 +431,7 @@ void read_root(json::FieldReader& reader, const json::Json& root, Scenario& scen
   if (!read_version(reader, root, scenario.cluster)) return;
   if (!reader.is_object(root, "",
                         with_times({"raftarium", "title", "description", "sources", "seed", "cluster",
-                                    "actions", "expect", "moments", "recording", "$schema"},
+                                    "actions", "expect", "moments", "start", "recording", "$schema"},
                                    {"duration"}))) {
     return;
   }
@@ -453,6 +474,7 @@ void read_root(json::FieldReader& reader, const json::Json& root, Scenario& scen
     }
   }
   scenario.cluster.members = members;
+  read_start(reader, root, scenario);
   read_recording(reader, root, scenario);
 }
 

@@ -51,4 +51,7 @@ struct TriggerWord {
 };
 const std::vector<TriggerWord>& trigger_words();
 
+// By Press. The first one is never written.
+inline constexpr std::array kPressWords{"own", "round", "all", "same"};
+
 }  // namespace raftarium::lab

@@ -145,7 +145,7 @@ OrderedJson when_json(const T& what, const sim::WorldConfig& cluster) {
 
 OrderedJson moment_json(const NamedMoment& moment, const sim::WorldConfig& cluster) {
   OrderedJson json = when_json(moment, cluster);
-  json["name"] = moment.name;
+  if (!moment.name.empty()) json["name"] = moment.name;
   json["say"] = moment.say;
   return json;
 }
@@ -172,6 +172,7 @@ OrderedJson action_json(const Action& action, const sim::WorldConfig& cluster) {
     json[kElectionTimeoutField] = OrderedJson::array({json[kElectionTimeoutField], json[longest]});
     json.erase(longest);
   }
+  if (action.press != Press::Own) json["press"] = kPressWords.at(static_cast<std::size_t>(action.press));
   if (!action.skip.empty()) json["skip"] = action.skip;
   return json;
 }
@@ -307,12 +308,14 @@ OrderedJson scenario_json(const Scenario& scenario) {
   }
   for (const NamedMoment& moment : scenario.moments)
     json["moments"].push_back(moment_json(moment, cluster));
+  if (scenario.start) json["start"] = when_json(*scenario.start, cluster);
   if (scenario.recording) {
     OrderedJson recording = OrderedJson::object();
     if (scenario.recording->at_us != scenario.duration_us)
       put_time(recording, "at", scenario.recording->at_us, cluster);
     recording["digest"] = base::hex(scenario.recording->digest);
     if (scenario.recording->events) recording["events"] = *scenario.recording->events;
+    if (scenario.recording->is_at_event) recording["at_event"] = true;
     if (!scenario.recording->release.empty()) recording["release"] = scenario.recording->release;
     if (!scenario.recording->trail.empty()) recording["trail"] = scenario.recording->trail;
     json["recording"] = std::move(recording);

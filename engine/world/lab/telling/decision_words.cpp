@@ -460,4 +460,19 @@ void add_sentences(const DecidedStep& step, std::vector<WeighedSentence>& all) {
   if (all.empty() && step.message != nullptr && step.change) all.push_back({sentence_without_rule(step)});
 }
 
+DecidedStep step_of_delivery(const sim::World& world) {
+  const sim::Delivery& delivery = *world.delivery();
+  DecidedStep step{world, delivery.message.to, delivery.decisions, &delivery.message};
+  if (world.member(step.server).running())
+    step.change = {delivery.before, world.member(step.server).status()};
+  step.has_mistake = std::ranges::contains(world.mistakes(), step.server, &sim::Mistake::node);
+  return step;
+}
+
+std::vector<WeighedSentence> sentences_of_delivery(const sim::World& world) {
+  std::vector<WeighedSentence> all;
+  if (world.delivery() != nullptr) add_sentences(step_of_delivery(world), all);
+  return all;
+}
+
 }  // namespace raftarium::lab

@@ -51,6 +51,11 @@ struct WeighedSentence : DecisionSentence {
 // has only a `why`.
 void add_sentences(const DecidedStep& step, std::vector<WeighedSentence>& all);
 
+// The receiver's part in the last step. REQUIRES: that has delivered a message by hand.
+DecidedStep step_of_delivery(const sim::World& world);
+// Its sentences; none unless the last step was such a delivery.
+std::vector<WeighedSentence> sentences_of_delivery(const sim::World& world);
+
 inline constexpr const char* kTransferAbortedByHand = "It was told to give up.";
 inline constexpr const char* kNoQuorumSinceCheck =
     "It has not heard from a majority since its last check (CheckQuorum).";

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <iterator>
 #include <ranges>
 #include <utility>
 
@@ -10,6 +9,7 @@
 #include "base/text.h"
 #include "lab/telling/action_words.h"
 #include "lab/telling/decision_words.h"
+#include "lab/telling/message_words.h"
 #include "lab/telling/narration.h"
 #include "lab/telling/narration_parts.h"
 
@@ -18,31 +18,6 @@ namespace raftarium::lab {
 namespace {
 
 using base::text;
-
-// The words around the receiver's name.
-struct MessageName {
-  raft::MessageType type;
-  const char* before;
-  const char* after = "";
-  const char* rejected = nullptr;  // for a reply that can reject: the request
-};
-
-constexpr MessageName kMessageNames[] = {
-    {raft::MessageType::MsgApp, "AppendEntries to "},
-    {raft::MessageType::MsgAppResp, "reply to ", "'s AppendEntries", "AppendEntries"},
-    {raft::MessageType::MsgVote, "RequestVote to "},
-    {raft::MessageType::MsgVoteResp, "vote for ", "", "RequestVote"},
-    {raft::MessageType::MsgPreVote, "PreVote to "},
-    {raft::MessageType::MsgPreVoteResp, "pre-vote for ", "", "PreVote"},
-    {raft::MessageType::MsgHeartbeat, "heartbeat to "},
-    {raft::MessageType::MsgHeartbeatResp, "reply to ", "'s heartbeat", "heartbeat"},
-    {raft::MessageType::MsgSnap, "InstallSnapshot to "},
-    {raft::MessageType::MsgProp, "forwarded proposal to "},
-    {raft::MessageType::MsgReadIndex, "ReadIndex request to "},
-    {raft::MessageType::MsgReadIndexResp, "reply to ", "'s ReadIndex request"},
-    {raft::MessageType::MsgTransferLeader, "leadership transfer request to "},
-    {raft::MessageType::MsgTimeoutNow, "TimeoutNow to "},
-};
 
 // A message that is made to arrive now still meets the faults of its link and of its receiver.
 Told about_delivery(const sim::World& world, const sim::Flight& flight, const std::string& message) {
@@ -65,12 +40,12 @@ const sim::Event* event_of(const sim::World& world, sim::Event::Kind kind, std::
 std::string name_of_message(const sim::World& world, raft::NodeId from, raft::NodeId to,
                             raft::MessageType type, bool rejects, raft::Index index) {
   const std::string sender = world.name(from) + "'s ";
-  const auto* const name = std::ranges::find(kMessageNames, type, &MessageName::type);
-  if (name == std::end(kMessageNames)) return text(sender, raft::describe(type), " to ", world.name(to));
-  if (!rejects || name->rejected == nullptr) return text(sender, name->before, world.name(to), name->after);
+  const MessageWords words = words_of(type);
+  if (*words.before == '\0') return text(sender, words.name, " to ", world.name(to));
+  if (!rejects || *words.request == '\0') return text(sender, words.before, world.name(to), words.after);
   const bool rejects_term = index.is_zero() && (type == raft::MessageType::MsgAppResp ||
                                                 type == raft::MessageType::MsgHeartbeatResp);
-  return text(sender, "rejection of ", world.name(to), "'s ", rejects_term ? "old term" : name->rejected);
+  return text(sender, "rejection of ", world.name(to), "'s ", rejects_term ? "old term" : words.request);
 }
 
 // A rule, and an outcome of it that has its own line in the story, or is only bookkeeping.
@@ -99,14 +74,9 @@ bool holds_reply_for_sync(const sim::World& world, const DecidedStep& step) {
 
 // What the receiver of a message has decided, as the stage says it. Only the most telling decision has its reason.
 std::string about_decisions(const sim::World& world) {
-  const sim::Delivery* delivery = world.delivery();
-  if (delivery == nullptr) return "";
-  DecidedStep step{world, delivery->message.to, delivery->decisions, &delivery->message};
-  if (world.member(step.server).running())
-    step.change = {delivery->before, world.member(step.server).status()};
-  step.has_mistake = std::ranges::contains(world.mistakes(), step.server, &sim::Mistake::node);
-  std::vector<WeighedSentence> all;
-  add_sentences(step, all);
+  if (world.delivery() == nullptr) return "";
+  const DecidedStep step = step_of_delivery(world);
+  std::vector<WeighedSentence> all = sentences_of_delivery(world);
   std::erase_if(all, [&](const WeighedSentence& one) {
     return one.rule && (std::ranges::contains(kToldElsewhere, std::pair(*one.rule, one.is_taken)) ||
                         (one.rule == raft::Rule::HigherTerm && step.has_led()));

@@ -5,6 +5,8 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/moves.h"
+
 namespace raftarium::lab {
 
 namespace {
@@ -30,11 +32,7 @@ struct Sending {
 using Sendings = std::map<std::uint64_t, std::optional<Sending>>;  // by message
 
 // Messages get other numbers in another run, so an action waits for the same one of its type on its link.
-Sendings sendings_in(const Journal& journal, const Records<TracedMessage>& messages) {
-  Sendings sendings;
-  for (const JournalItem& item : journal) {
-    if (item.command.message != 0) sendings.try_emplace(item.command.message);
-  }
+Sendings sendings_in(Sendings sendings, const Records<TracedMessage>& messages) {
   if (sendings.empty() || messages.empty() || messages.front().id > 1) return sendings;
   std::map<std::tuple<raft::NodeId, raft::NodeId, raft::MessageType>, std::uint32_t> counts;
   for (const TracedMessage& message : messages) {
@@ -84,22 +82,52 @@ void insert_by_hand(ListedMark own, std::uint32_t precedes, std::vector<ListedMa
 
 }  // namespace
 
-void ActionLog::before(const JournalItem& item, const sim::World& world) {
-  contexts_[item.step] = {stand_in_for(item.command, world),
-                          world.places().current(item.time_us).after_actions(0),
-                          world.first_action_due(item.time_us), world.moments() + 1};
+sim::Command with_named_message(sim::Command command, const sim::World& world) {
+  const auto found = world.flights().find(command.message);
+  const bool has_names =
+      command.kind == sim::Command::Kind::Deliver || command.kind == sim::Command::Kind::Drop;
+  if (!has_names || found == world.flights().end() || world.is_held(found->second)) return command;
+  const raft::Message& message = found->second.message;
+  command.node = message.from;
+  command.peer = message.to;
+  command.message_type = raft::apparent_type(message);
+  for (const auto& [id, flight] : world.flights()) {
+    if (id == command.message) break;
+    command.nth += sim::is_named_by(flight.message, command) && !world.is_held(flight) ? 1U : 0U;
+  }
+  command.message = 0;
+  return command;
 }
 
-bool ActionLog::note(const sim::World& world) {
+// While the clock runs, a change of settings moves a message in time, which only a trigger can follow.
+void ActionLog::before(const JournalItem& item, const sim::World& world) {
+  const sim::Place place = world.places().current(item.time_us);
+  Context& context = contexts_[item.step] = {stand_in_for(item.command, world), place.after_actions(0),
+                                             world.first_action_due(item.time_us), world.moments() + 1};
+  if (item.command.message == 0 || (!sim::is_move(item.command) && place.actions == 0)) return;
+  if (sim::Command named = with_named_message(item.command, world); named.message == 0)
+    context.named = std::make_shared<const sim::Command>(std::move(named));
+}
+
+bool ActionLog::note(const sim::World& world, std::span<const StoryLine> story,
+                     const MessageTrace& messages) {
   bool has_action = false;
   Result* last = nullptr;
+  const auto report = [&](const sim::Event& acted) {
+    return std::make_shared<const ActionReport>(report_on(world, acted, story, messages));
+  };
   for (const sim::Event& event : world.events()) {
     const bool is_done = event.kind == sim::Event::Kind::Acted;
+    if (is_done && !has_action) {
+      if (const auto recorded = contexts_.find(world.steps() - 1); recorded != contexts_.end())
+        recorded->second.report = report(event);
+    }
     has_action = has_action || is_done || event.action != 0;
     if (event.action != 0) {
       last = &results_[event.action];
-      *last = {world.steps(), world.now_us(), event.node, is_done ? "" : event.error().reason(),
-               world.moments()};
+      *last = {world.steps(),   world.now_us(),
+               event.node,      is_done ? "" : event.error().reason(),
+               world.moments(), is_done ? report(event) : nullptr};
     } else if (last != nullptr && event.kind == sim::Event::Kind::ActRefused) {
       last->why = event.error().reason();
     }
@@ -129,20 +157,38 @@ std::vector<ActionMark> ActionLog::marks(const Scenario& scenario, const Journal
       mark.why = result->second.why;
       mark.node = result->second.node;
       mark.event = result->second.event;
+      mark.report = result->second.report;
     }
     if (!mark.why.empty()) mark.state = ActionMark::State::Failed;
     listed.push_back(
         {std::move(mark), number, result != results_.end() ? result->second.step : raft::kNoLimit});
   }
-  const Sendings sendings = sendings_in(journal, messages);
+  const Context unplayed;
+  const auto context_of = [&](const JournalItem& item) -> const Context& {
+    const auto found = contexts_.find(item.step);
+    return found == contexts_.end() ? unplayed : found->second;
+  };
+  Sendings sendings;
   for (const JournalItem& item : journal) {
-    ActionMark mark{
-        {item.command, item.time_us}, item.time_us, ActionMark::State::Done, "", item.command.node};
-    const Context context = contexts_.contains(item.step) ? contexts_.at(item.step) : Context{};
-    mark.event = context.event;
+    if (item.command.message != 0 && context_of(item).named == nullptr)
+      sendings.try_emplace(item.command.message);
+  }
+  sendings = sendings_in(std::move(sendings), messages);
+  listed.reserve(listed.size() + journal.size());
+  for (const JournalItem& item : journal) {
+    const Context& context = context_of(item);
+    ActionMark mark{{context.named ? *context.named : item.command, item.time_us},
+                    item.time_us,
+                    ActionMark::State::Done,
+                    "",
+                    item.command.node,
+                    context.event,
+                    context.report,
+                    true};
+    mark.action.press = item.press;
     if (context.stand_in != raft::kNone) mark.action.command.node = context.stand_in;
     if (!context.place.is_start()) mark.action.follows = context.place;
-    if (item.command.message != 0) wait_for_message(mark.action, sendings.at(item.command.message));
+    if (mark.action.command.message != 0) wait_for_message(mark.action, sendings.at(item.command.message));
     insert_by_hand({std::move(mark), 0, item.step + 1}, context.precedes, listed);
   }
   std::vector<ActionMark> all;

@@ -4,11 +4,14 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "lab/scenario/scenario.h"
+#include "lab/timeline/action_report.h"
 #include "lab/timeline/run.h"
 #include "lab/timeline/trace.h"
 
@@ -23,15 +26,20 @@ struct ActionMark {
   std::string why{};        // it failed
   raft::NodeId node{};      // the server that it hit, even if the action names a stand-in; may be kNone
   std::uint64_t event = 0;  // that it has made; 0 until it has been simulated
+  std::shared_ptr<const ActionReport> report{};  // null unless it has taken place
+  bool is_recorded = false;                      // it is an item of the journal
 };
+
+// The same command, which names its message by sender, receiver and type if it can. REQUIRES: the world accepts it.
+sim::Command with_named_message(sim::Command command, const sim::World& world);
 
 // What became of the actions on one branch, as far as it has been simulated.
 class ActionLog {
  public:
   // Call this before the world takes the step of an item of the journal.
   void before(const JournalItem& item, const sim::World& world);
-  // Call this after each new step. Returns whether it had an action.
-  bool note(const sim::World& world);
+  // Call this after each new step, with its lines. Returns whether it had an action.
+  bool note(const sim::World& world, std::span<const StoryLine> story, const MessageTrace& messages);
   // For a branch that begins after `step` steps.
   ActionLog until(std::uint64_t step) const;
 
@@ -47,6 +55,7 @@ class ActionLog {
     raft::NodeId node;
     std::string why;  // empty if it took place
     std::uint64_t event = 0;
+    std::shared_ptr<const ActionReport> report{};
   };
   std::map<std::uint32_t, Result> results_;  // by the action's number in the scenario
   // What an item of the journal needs to become an action that is independent of steps.
@@ -55,6 +64,9 @@ class ActionLog {
     sim::Place place{};
     std::uint32_t precedes = 0;  // see World::first_action_due()
     std::uint64_t event = 0;
+    std::shared_ptr<const sim::Command>
+        named{};  // null unless it names its message in another way than the item
+    std::shared_ptr<const ActionReport> report{};
   };
   std::map<std::uint64_t, Context> contexts_;  // by step
 };

@@ -137,11 +137,11 @@ std::shared_ptr<BranchTree> tree_before(const Branch& branch, sim::TimeUs time_u
   return std::make_shared<BranchTree>(BranchTree{branch.scenario, {std::move(past)}, {}});
 }
 
-void replace_texts(BranchTree& tree, const std::shared_ptr<const Scenario>& old,
+void replace_texts(BranchTree& tree, std::span<const BranchId> branches,
                    const std::shared_ptr<const Scenario>& edited) {
   std::map<Checkpoint, Checkpoint> copies;  // so that branches go on sharing them
-  for (Branch& branch : tree.branches) {
-    if (branch.scenario != old) continue;
+  for (const BranchId id : branches) {
+    Branch& branch = tree.branches[id];
     set_aside(branch, tree);
     branch.scenario = edited;
     branch.moments = *branch.moments.edited(edited);

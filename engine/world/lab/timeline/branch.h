@@ -14,7 +14,8 @@ namespace raftarium::lab {
 
 using Checkpoint = std::shared_ptr<const Run>;
 
-struct Position {
+// Unlike a Position, it counts the steps without events too.
+struct StepCount {
   std::uint64_t step = 0;
   sim::TimeUs time_us = 0;
 };
@@ -23,7 +24,7 @@ struct Branch {
   BranchView view;
   std::shared_ptr<const Scenario> scenario;
   std::uint64_t end_step = 0;
-  Position fork;                        // where it left its parent
+  StepCount fork;                       // where it left its parent
   std::size_t inherited = 0;            // journal items that the parent had before the fork
   std::vector<JournalItem> journal;     // from the start of the world
   std::vector<Checkpoint> checkpoints;  // by step; the first one is the start
@@ -40,6 +41,7 @@ struct Branch {
   History history;
   ActionLog actions;
   std::shared_ptr<const std::vector<ActionMark>> action_marks;  // null if they are out of date
+  std::shared_ptr<const MoveList> moves;                        // the last one that was made; may be null
   std::uint64_t edition = 0;  // counts the changes of its scenario's texts
   bool deleted = false;
   mutable std::shared_ptr<const Branch> outline;  // the last one that outline_of() has made
@@ -77,9 +79,9 @@ std::shared_ptr<const Branch> outline_of(const Branch& branch);
 Branch filled_in(Branch outline, const BranchTree& tree);
 // A tree with only this branch, up to its last checkpoint before that time. Its scenario is the original.
 std::shared_ptr<BranchTree> tree_before(const Branch& branch, sim::TimeUs time_us);
-// Gives `edited` to the branches that play `old`, with all that they have simulated. REQUIRES: the scenarios play the
-// same events, and Moments::edited() accepts the change.
-void replace_texts(BranchTree& tree, const std::shared_ptr<const Scenario>& old,
+// Gives `edited` to these branches, with all that they have simulated. REQUIRES: it plays the same events as their
+// scenario, and Moments::edited() accepts the change.
+void replace_texts(BranchTree& tree, std::span<const BranchId> branches,
                    const std::shared_ptr<const Scenario>& edited);
 // Moves the branch to BranchTree::undone, unless that has all of it.
 void set_aside(Branch branch, BranchTree& tree);

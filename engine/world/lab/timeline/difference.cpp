@@ -147,6 +147,44 @@ bool play_through(Timeline& cursor, sim::TimeUs until_us, std::uint64_t most_ste
 
 }  // namespace
 
+std::optional<FirstDifference> first_differing_move(const Timeline& a, const Timeline& b) {
+  const std::array lists{a.moves(), b.moves()};
+  if (lists[0]->columns.empty() && lists[1]->columns.empty()) return std::nullopt;
+  const auto played = [&](std::size_t side, std::size_t at) {
+    const MoveList& list = *lists.at(side);
+    return at < list.order.size() && list.action(at).event != 0 ? &list.action(at) : nullptr;
+  };
+  const auto label = [](const ActionMark& mark) { return mark.report ? mark.report->label : ""; };
+  std::size_t at = 0;
+  while (played(0, at) != nullptr && played(1, at) != nullptr &&
+         played(0, at)->time_us == played(1, at)->time_us && label(*played(0, at)) == label(*played(1, at)))
+    ++at;
+  std::array marks{played(0, at), played(1, at)};
+  const std::size_t first =
+      marks[0] == nullptr || (marks[1] != nullptr && marks[1]->time_us < marks[0]->time_us) ? 1 : 0;
+  const std::size_t second = 1 - first;
+  if (marks.at(first) == nullptr) return std::nullopt;
+  const sim::TimeUs time_us = *marks.at(first)->time_us;
+  const bool is_to_come = marks.at(second) == nullptr && at < lists.at(second)->order.size() &&
+                          lists.at(second)->action(at).time_us == time_us;
+  const auto has_column = [&](const auto& list) {
+    return std::ranges::binary_search(list->columns, time_us, {}, &MoveList::Column::time_us);
+  };
+  if (is_to_come || std::ranges::none_of(lists, has_column)) return std::nullopt;
+  FirstDifference found{time_us, ""};
+  std::array<std::string, 2> moves{"no move", "no move"};
+  for (std::size_t side = 0; side < 2; ++side) {
+    const ActionMark* mark = marks.at(side);
+    if (mark == nullptr || mark->time_us != time_us) continue;
+    moves.at(side) = mark->report ? "“" + label(*mark) + "”" : "a move that does not fit";
+    found.actions.at(side) = mark->event;
+    found.positions.at(side) = lists.at(side)->after(at);
+  }
+  found.sentence =
+      base::text("At ", base::seconds(time_us), " A has ", moves[0], ", but B has ", moves[1], '.');
+  return found;
+}
+
 DifferenceSearch::DifferenceSearch(const Timeline& a, const Timeline& b)
     : a_{a.cursor(a.branch())},
       b_{b.cursor(b.branch())},
@@ -172,7 +210,8 @@ void DifferenceSearch::step(Side& side, sim::TimeUs until_us) {
   const sim::World& world = side.cursor.world();
   if (world.steps() == steps) return;
   for (const sim::Event& event : world.events()) {
-    if (auto milestone = milestone_of(world, event, names_)) side.pending.push_back(std::move(*milestone));
+    if (auto milestone = milestone_of(world, event, names_))
+      side.pending.emplace_back(std::move(*milestone)).event = world.moments();
   }
 }
 
@@ -199,6 +238,9 @@ void DifferenceSearch::compare_until(sim::TimeUs time_us) {
                    is_in_a ? " in A, but " : " in B, but ",
                    instead_of(first, is_in_a ? in_b : in_a, other.world()), is_in_a ? " in B." : " in A."),
         first.node};
+    if (first.topic != MilestoneTopic::Action) continue;
+    found_->actions.at(is_in_a ? 0 : 1) = first.event;
+    found_->positions.at(is_in_a ? 0 : 1) = {at_us, first.event, true};
   }
 }
 

@@ -2,6 +2,7 @@
 // The first difference between two runs that matters to a person: an action, a step of an election, a commit, an answer
 // to a client or a violation. Single messages do not count. Timeline::compare() finds the first differing event.
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <optional>
@@ -15,7 +16,13 @@ struct FirstDifference {
   sim::TimeUs time_us = 0;
   std::string sentence;  // "At 1.200 s S3 starts an election in A, but only starts a pre-vote in B."
   raft::NodeId node{};   // the server that it is about, or kNone
+  // If it is an action: its event in A and in B, or 0 in a run that has no action there.
+  std::array<std::uint64_t, 2> actions{};
+  std::array<Position, 2> positions{{{time_us}, {time_us}}};  // at which each run shows it
 };
+
+// The first move by hand in which two branches differ, as far as both have been simulated.
+std::optional<FirstDifference> first_differing_move(const Timeline& a, const Timeline& b);
 
 // Something that happened in one run, as a part of a sentence.
 struct Milestone {
@@ -26,6 +33,7 @@ struct Milestone {
   raft::NodeId node;
   std::string subject;    // "S3"
   std::string predicate;  // "starts an election"
+  std::uint64_t event = 0;
 };
 
 // Plays the current branches of two timelines in step, on cursors of its own and in portions, so that it never freezes

@@ -24,6 +24,7 @@ json::Json acts_json(const Scenario& scenario, const Journal& acts) {
   only.cluster = scenario.cluster;
   for (const JournalItem& act : acts) {
     only.actions.push_back({act.command, act.time_us, std::nullopt, act.step});
+    only.actions.back().press = act.press;
   }
   json::Json json = json_of(only);
   return json.contains("actions") ? std::move(json["actions"]) : json::Json::array();
@@ -79,7 +80,7 @@ Journal read_acts(json::FieldReader& fields, const json::Json& branch, const std
   const Scenario frame{.cluster = cluster, .duration_us = kMaxDurationUs};
   for (const Action& action : read_nested_actions(fields, branch, path, "acts", frame)) {
     if (!action.step) fields.complain(path, "an action without its step");
-    acts.push_back({action.step.value_or(0), action.at_us, action.command});
+    acts.push_back({action.step.value_or(0), action.at_us, action.command, 0, action.press});
   }
   return acts;
 }
@@ -111,7 +112,7 @@ void read_branch(json::FieldReader& fields, const json::Json& value, KeptSession
   KeptBranches::Branch& branch = session.branches.all.emplace_back();
   const std::string path = json::FieldReader::item("branches", number);
   if (!fields.is_object(value, path,
-                        {"parent", "name", "end_ms", "end_us", "end_event", "acts", "scenario"}))
+                        {"parent", "name", "end_ms", "end_us", "end_event", "acts", "scenario", "texts"}))
     return;
   const std::int64_t before = number == 0 ? 0 : static_cast<std::int64_t>(number) - 1;
   branch.id = static_cast<std::uint32_t>(number);
@@ -122,6 +123,8 @@ void read_branch(json::FieldReader& fields, const json::Json& value, KeptSession
       static_cast<std::uint64_t>(fields.integer(value, path, "end_event", 0, kMaxEvents).value_or(0));
   if (number > 0 && value.contains("scenario"))
     branch.scenario = read_nested_scenario(fields, value["scenario"], path + ".scenario", session.name);
+  if (value.contains("texts"))
+    branch.texts = read_nested_scenario(fields, value["texts"], path + ".texts", session.name);
   branch.acts = read_acts(fields, value, path, grown_cluster(session, number));
   if (number > 0 && branch.acts.empty() && !value.contains("scenario"))
     fields.complain(path, "expected acts: a branch begins with one");
@@ -158,7 +161,9 @@ std::string to_json(const KeptSession& session) {
                                 {"end_event", branch.end_event},
                                 {"acts", acts_json(scenario_at(session, number), branch.acts)}});
     if (branch.scenario) root["branches"].back()["scenario"] = json_of(*branch.scenario);
+    if (branch.texts) root["branches"].back()["texts"] = json_of(*branch.texts);
   }
+  if (branches.is_at_event) root["at_event"] = true;
   if (!session.lesson.name.empty()) {
     json::Json lesson = {
         {"name", session.lesson.name}, {"at", session.lesson.at}, {"begins", json::Json::array()}};
@@ -187,10 +192,10 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
   if (const auto version = root.find("session"); version->is_number_integer() && *version > kKeptVersion)
     return text->error("session", "it was saved by a newer Raftarium: its version is " + version->dump());
   // Stored sessions may have "first_play", which has no effect.
-  if (!fields.is_object(
-          root, "", {"session",  "name",  "built_in", "playing",  "scenario", "branches",  "at", "time_ms",
-                     "time_us",  "event", "digest",   "lesson",   "exercise", "brings",    "a",  "b",
-                     "question", "table", "view",     "activity", "release",  "first_play"}))
+  if (!fields.is_object(root, "", {"session",  "name",     "built_in", "playing",    "scenario", "branches",
+                                   "at",       "time_ms",  "time_us",  "event",      "digest",   "lesson",
+                                   "exercise", "brings",   "a",        "b",          "question", "table",
+                                   "view",     "activity", "release",  "first_play", "at_event"}))
     return fields.error();
   KeptSession session;
   fields.integer(root, "", "session", 1, kKeptVersion);
@@ -215,6 +220,7 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
   branches.time_us = fields.time(root, "", "time", kMaxDurationUs).value_or(0);
   branches.event = static_cast<std::uint64_t>(fields.integer(root, "", "event", 0, kMaxEvents).value_or(0));
   branches.digest = base::parse_hex(fields.text(root, "", "digest", 16, true)).value_or(0);
+  branches.is_at_event = fields.truth(root, "", "at_event").value_or(false);
   read_lesson(fields, root, session);
   session.exercise = fields.text(root, "", "exercise", kMaxName, false);
   session.brings = fields.text(root, "", "brings", kMaxLinkBytes + 3, false);

@@ -27,12 +27,15 @@ struct KeptBranches {
     sim::TimeUs end_us = 0;  // how far it was played
     std::uint64_t end_event = 0;
     std::optional<Scenario> scenario{};  // of a revised branch
+    // Of another branch whose texts are not its parent's. It has no actions.
+    std::optional<Scenario> texts{};
   };
   std::vector<Branch> all;
   std::size_t at = 0;  // the current branch
   sim::TimeUs time_us = 0;
   std::uint64_t event = 0;
   std::uint64_t digest = 0;  // at the current position
+  bool is_at_event = false;  // see Position
 
   sim::TimeUs simulated_us() const;  // see TimelineState
   bool has_acts() const { return all.size() > 1 || !all.front().acts.empty(); }

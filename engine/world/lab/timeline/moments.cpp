@@ -16,7 +16,7 @@ StoryLine line_of(const NamedMoment& moment, const MomentPlace& place) {
   StoryLine line;
   line.time_us = place.time_us;
   line.event = place.event;
-  line.what = "** " + moment.name + " **";
+  line.what = "** " + heading_of(moment) + " **";
   line.why = moment.say;
   line.turns = true;  // keeps later lines after this one
   return line;
@@ -31,6 +31,8 @@ bool has_same_trigger(const NamedMoment& a, const NamedMoment& b) {
 }
 
 }  // namespace
+
+std::string heading_of(const NamedMoment& moment) { return moment.name.empty() ? "Note" : moment.name; }
 
 Moments::Moments(std::shared_ptr<const Scenario> scenario) : scenario_(std::move(scenario)) {
   const std::vector<NamedMoment>& moments = scenario_->moments;

@@ -19,6 +19,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "lab/telling/narration.h"
@@ -29,7 +30,10 @@ namespace raftarium::lab {
 struct NamedMoment;
 struct Scenario;
 
-// A position in a run: a time, and the number of events so far.
+// Its name, or "Note".
+std::string heading_of(const NamedMoment& moment);
+
+// How far a run has come, as its moments need to know it.
 struct Instant {
   sim::TimeUs time_us = 0;
   std::uint64_t event = 0;  // World::moments()

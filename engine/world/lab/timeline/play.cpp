@@ -174,7 +174,7 @@ std::optional<Verdict> verdict_on(const std::vector<ActionOutcome>& undone, std:
 std::vector<MomentOutcome> outcomes_of(const std::vector<NamedMoment>& moments, const Run& run) {
   std::vector<MomentOutcome> outcomes;
   for (std::size_t i = 0; i < moments.size(); ++i) {
-    outcomes.push_back({moments[i].name});
+    outcomes.push_back({heading_of(moments[i])});
     const std::uint32_t left = run.moments().left(i);
     outcomes.back().why = left > 0 ? moments[i].when->why_not(left)
                                    : "it is due after the end at " + base::seconds(run.instant().time_us);

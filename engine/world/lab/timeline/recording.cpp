@@ -16,17 +16,19 @@ Scenario Timeline::recording(bool trail) const {
   Scenario out = scenario();
   out.expectations.clear();  // they are about the scenario, not about this session
   out.duration_us = std::max(out.duration_us, world().now_us());
-  std::erase_if(
-
-      out.actions, [](const Action& action) { return action.step.has_value(); });
+  std::erase_if(out.actions, [](const Action& action) { return action.step.has_value(); });
   Journal past;
   for (const JournalItem& item : journal()) {
     if (item.step >= world().steps()) break;
     past.push_back(item);
     out.actions.push_back({item.command, item.time_us, std::nullopt, item.step});
+    out.actions.back().press = item.press;
   }
   warn_of_changes(out, past);
-  Recording recording{world().now_us(), world().digest(), world().moments(), {}, this_release()};
+  drop_later_notes(out);
+  Recording recording{world().now_us(),  world().digest(),
+                      world().moments(), {},
+                      this_release(),    is_at_event() && !run().is_by_hand()};
   if (trail) {
     Run again(std::make_shared<const Scenario>(scenario()));
     constexpr std::size_t kAround = 10;  // for a line's quotes, comma and indentation

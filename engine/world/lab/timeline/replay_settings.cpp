@@ -92,6 +92,7 @@ base::Result<ChangedScenario> with_given_settings(Scenario scenario, const Given
   if (std::string moved = displacement_warning(script, changed); !moved.empty())
     warnings.push_back(std::move(moved));
   changed.moments.clear();
+  changed.start.reset();
   changed.description = with_outdated_warning(changed.description, kMaxDescription);
   return ChangedScenario{std::move(changed), std::move(warnings), std::move(of_actions)};
 }

@@ -31,7 +31,7 @@ Journal journal_of(const Scenario& scenario) {
   for (const Action& action : scenario.actions) {
     ++number;
     if (action.step && action.skip.empty())
-      journal.push_back({*action.step, action.at_us, action.command, number});
+      journal.push_back({*action.step, action.at_us, action.command, number, action.press});
   }
   base::sort_stably(journal, [](const JournalItem& a, const JournalItem& b) { return a.step < b.step; });
   return journal;

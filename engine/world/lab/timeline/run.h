@@ -24,6 +24,7 @@ struct JournalItem {
   sim::TimeUs time_us = 0;
   sim::Command command;
   std::uint32_t action = 0;  // its number in the scenario, from 1; 0 if done by hand
+  Press press = Press::Own;
   friend bool operator==(const JournalItem& a, const JournalItem& b) {
     return a.step == b.step && a.time_us == b.time_us && a.command == b.command;
   }
@@ -90,6 +91,7 @@ class Run {
   // When the run reaches the scenario's named moments.
   const Moments& moments() const { return moments_; }
   void set_moments(Moments moments) { moments_ = std::move(moments); }  // from Moments::edited()
+  bool is_by_hand() const { return is_by_hand_; }                       // the last step
   Instant instant() const { return {world_.now_us(), world_.moments()}; }
   // REQUIRES: nothing is due before that time.
   void advance_to(sim::TimeUs time_us) {

@@ -1,8 +1,10 @@
 #include "lab/timeline/timeline.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
+#include "base/check.h"
 #include "base/encoding.h"
 #include "base/writing_systems.h"
 #include "lab/timeline/compare.h"
@@ -49,6 +51,14 @@ std::shared_ptr<const std::vector<ActionMark>> Timeline::action_marks() const {
     b.action_marks = std::make_shared<const std::vector<ActionMark>>(
         b.actions.marks(*b.scenario, b.journal, b.messages.sent()));
   return b.action_marks;
+}
+
+std::shared_ptr<const MoveList> Timeline::moves() const {
+  Branch& b = impl_->here();
+  if (!b.moves || b.moves->marks != action_marks() || b.moves->scenario != b.scenario ||
+      b.moves->placed_moments != moments().size())
+    b.moves = std::make_shared<const MoveList>(b.scenario, action_marks(), moments());
+  return b.moves;
 }
 
 Scenario Timeline::script() const {
@@ -102,36 +112,71 @@ bool Timeline::cancel_script(bool on_new_branch) {
   if (past.actions.size() == scripted) return false;
   past.description.clear();
   past.expectations.clear();
-  past.moments.clear();
-  const Instant here = instant();
-  const std::optional<sim::Place> within = place();
+  drop_later_notes(past);
+  std::erase_if(past.moments, [](const NamedMoment& moment) { return !moment.name.empty(); });
+  const Position here = position();
   on_new_branch ? revise(std::move(past), "your actions") : rewrite(std::move(past));
-  seek_event(here.event);
-  if (now_us() < here.time_us) seek_place(here.time_us, within);
+  seek(here);
   return true;
 }
 
 void Timeline::annotate(std::string title, std::string description, std::vector<NamedMoment> moments) {
-  Impl& i = *impl_;
-  const std::shared_ptr<const Scenario> old = i.here().scenario;
-  auto changed = std::make_shared<Scenario>(*old);
-  changed->moments = std::move(moments);
-  for (const NamedMoment& moment : changed->moments) {
-    if (!moment.when) changed->duration_us = std::max(changed->duration_us, moment.at_us);
+  Scenario texts = scenario();
+  texts.title = std::move(title);
+  texts.description = std::move(description);
+  texts.moments = std::move(moments);
+  replace_texts(std::move(texts), true);
+}
+
+void Timeline::set_notes(std::vector<NamedMoment> moments, std::optional<NamedMoment> start) {
+  Scenario texts = scenario();
+  texts.moments = std::move(moments);
+  texts.start = std::move(start);
+  replace_texts(std::move(texts), false);
+}
+
+bool Timeline::drop_later_notes(Scenario& texts) const {
+  if (!texts.start && texts.moments.empty()) return false;
+  const MoveList& list = *moves();
+  const Position here = position();
+  const auto is_later = [&](const MoveList::Note& note) {
+    return !note.position || note.position->time_us > here.time_us || note.after > list.made_by(here.event);
+  };
+  std::vector<std::size_t> later;
+  for (const MoveList::Note& note : list.notes) {
+    if (texts.moments[note.moment].name.empty() && is_later(note)) later.push_back(note.moment);
   }
-  changed->title = std::move(title);
-  changed->description = std::move(description);
+  std::ranges::sort(later, std::greater());
+  for (const std::size_t moment : later)
+    texts.moments.erase(texts.moments.begin() + static_cast<std::ptrdiff_t>(moment));
+  const bool starts_later = list.start && is_later(*list.start);
+  if (starts_later) texts.start.reset();
+  return starts_later || !later.empty();
+}
+
+void Timeline::replace_texts(Scenario texts, bool is_for_all) {
+  Impl& i = *impl_;
+  for (const NamedMoment& moment : texts.moments) {
+    if (!moment.when) texts.duration_us = std::max(texts.duration_us, moment.at_us);
+  }
+  if (texts.start) texts.duration_us = std::max(texts.duration_us, texts.start->at_us);
+  const auto changed = std::make_shared<const Scenario>(std::move(texts));
+  const BranchId current = i.branch;
+  std::vector<BranchId> branches;
+  for (BranchId id = 0; id < i.branches.size(); ++id) {
+    if (id == current || (is_for_all && i.branches[id].scenario == i.here().scenario))
+      branches.push_back(id);
+  }
   if (i.edition != i.here().edition) i.catch_up();
   if (auto edited = i.run.moments().edited(changed)) {
-    replace_texts(*i.tree, old, changed);
+    lab::replace_texts(*i.tree, branches, changed);
     i.run.set_moments(std::move(*edited));
     i.edition = i.here().edition;
     return;
   }
-  const BranchId current = i.branch;
-  const Position position{world().steps(), now_us()};
-  for (i.branch = 0; i.branch < i.branches.size(); ++i.branch) {
-    if (i.here().scenario != old) continue;
+  const StepCount position{world().steps(), now_us()};
+  for (const BranchId id : branches) {
+    i.branch = id;
     Branch outline = *outline_of(i.here());
     outline.scenario = changed;
     i.replay(outline).finish();
@@ -203,7 +248,11 @@ LastStep Timeline::last_step() const {
 
 bool Timeline::is_at_event() const {
   const std::vector<sim::Event>& events = world().events();
-  return !events.empty() && events.back().time_us == now_us() && !impl_->has_arrived;
+  if (events.empty() || events.back().time_us != now_us()) return false;
+  const std::optional<Recording>& recording = scenario().recording;
+  return !impl_->has_arrived || run().is_by_hand() ||
+         (events.front().command && sim::is_move(*events.front().command)) ||
+         (recording && recording->is_at_event && recording->events == event_count());
 }
 
 const Run& Timeline::run() const { return impl_->run; }
@@ -231,6 +280,24 @@ void Timeline::step_back() {
 void Timeline::seek_event(std::uint64_t event) { impl_->seek_event(event); }
 void Timeline::seek_time(sim::TimeUs time_us) { impl_->seek_time(time_us); }
 
+Resumable<> Timeline::seek_in_parts(Position position) {
+  Impl& i = *impl_;
+  const auto is_earlier = [position](const sim::World& w) {
+    return w.moments() < position.event && w.now_us() <= position.time_us;
+  };
+  if (!is_earlier(world())) i.load(is_earlier);
+  i.skip_ahead(is_earlier);
+  co_await i.advance_while(
+      [&i, position] { return i.world().moments() < position.event && i.has_step_by(position.time_us); });
+  co_await i.begin_instant(position.time_us);
+  i.has_arrived = !position.is_at_event;
+  if (is_at_event()) co_return;
+  // Finish the instant, unless the position is before one of its events.
+  Run rest = i.run;
+  rest.run_until(now_us(), journal());
+  if (rest.world().moments() == event_count()) i.run_until(now_us());
+}
+
 bool Timeline::seek_place(sim::TimeUs time_us, std::optional<sim::Place> place, std::uint64_t most_steps) {
   Impl& i = *impl_;
   if (time_us < now_us() ||
@@ -247,23 +314,31 @@ bool Timeline::seek_place(sim::TimeUs time_us, std::optional<sim::Place> place, 
   return true;
 }
 
-base::Status Timeline::act(const sim::Command& command) {
+base::Status Timeline::act(const sim::Command& command, Press press) {
   Impl& i = *impl_;
   if (now_us() > kMaxDurationUs)
     return base::Error{"A run can be saved only up to one hour. Go back to act, or start a new run."};
-  const JournalItem item{i.world().steps(), i.world().now_us(), command};
-  const std::uint64_t moments_before = i.world().moments();
+  if (auto status = world().check(command); !status) return status;
+  const JournalItem item{i.world().steps(), i.world().now_us(), command, 0, press};
   if (i.edition != i.here().edition) i.catch_up();
-  ActionLog actions = i.here().actions.until(item.step);
+  const bool has_later_acts = !journal().empty() && journal().back().step >= item.step;  // of a recording
+  const bool forks = item.step < i.here().end_step || has_later_acts;
+  std::optional<Scenario> texts;
+  if (forks && (scenario().start || !scenario().moments.empty()) &&
+      !drop_later_notes(texts.emplace(scenario())))
+    texts.reset();
+  ActionLog actions = forks ? i.here().actions.until(item.step) : std::move(i.here().actions);
   actions.before(item, world());
   i.prepare_history();
-  if (auto status = i.run.act(command); !status) return status;
-  const bool has_later_acts = !journal().empty() && journal().back().step >= item.step;  // of a recording
-  if (item.step < i.here().end_step || has_later_acts) i.fork(item, moments_before);
+  const std::uint64_t moments_before = i.world().moments();
+  const base::Status done = i.run.act(command);
+  CHECK(done.ok(), done.error().message);
+  if (forks) i.fork(item, moments_before);
   i.here().actions = std::move(actions);
   i.forget_later_waits();
   i.here().journal.push_back(item);
   i.note();
+  if (texts) replace_texts(std::move(*texts), false);
   return {};
 }
 
@@ -276,7 +351,7 @@ void Timeline::branch_off(const Journal& acts) {
   impl_->fork_again(acts.front()).finish();
   // As if done by hand, because the numbers of actions refer to the scenario.
   for (const JournalItem& item : acts)
-    impl_->here().journal.push_back({item.step, item.time_us, item.command});
+    impl_->here().journal.push_back({item.step, item.time_us, item.command, 0, item.press});
 }
 
 TimelineState Timeline::state() const {
@@ -306,7 +381,7 @@ Resumable<> Timeline::revert(TimelineState state) {
   }
   i.branch = state.branch;
   i.forget_caches();
-  const Position position{state.step, state.time_us};
+  const StepCount position{state.step, state.time_us};
   co_await i.seek_step(position);
 }
 
@@ -395,7 +470,11 @@ std::optional<MomentPlace> Timeline::moment_since(const Instant& before) const {
 }
 
 void Timeline::seek_moment(const MomentPlace& moment) {
-  if (moment.follows) return static_cast<void>(seek_place(moment.time_us, moment.follows));
+  if (moment.follows) {
+    seek_place(moment.time_us, moment.follows);
+    if (moment.follows->actions > 0) impl_->has_arrived = false;
+    return;
+  }
   if (moment.event == 0) return seek_time(moment.time_us);
   // Seek from the event before, so that the time is exactly that of the moment.
   const std::uint64_t event = moment.event;
@@ -406,6 +485,8 @@ void Timeline::seek_moment(const MomentPlace& moment) {
 Records<StoryLine> Timeline::story(std::size_t limit) const {
   return records_until(impl_->here().story, event_count(), now_us()).newest(limit);
 }
+
+Records<StoryLine> Timeline::whole_story() const { return impl_->here().story; }
 
 const std::vector<StoryLine>& Timeline::folded_story() const {
   Impl::Folded& folded = impl_->folded;

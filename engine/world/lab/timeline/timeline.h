@@ -22,6 +22,8 @@
 #include "lab/timeline/kept_session.h"
 #include "lab/timeline/leader_changes.h"
 #include "lab/timeline/moments.h"
+#include "lab/timeline/move_list.h"
+#include "lab/timeline/position.h"
 #include "lab/timeline/resumable.h"
 #include "lab/timeline/trace.h"
 #include "sim/command.h"
@@ -124,18 +126,22 @@ class Timeline {
   Scenario root_to_save() const;
   // One for each action of script(), in its order. The list is shared until it changes.
   std::shared_ptr<const std::vector<ActionMark>> action_marks() const;
+  // The same in the order of play, with the notes. It too is shared until it changes.
+  std::shared_ptr<const MoveList> moves() const;
   // Starts a new branch that plays `scenario`, and goes to its beginning. With `replace`, it takes the place of the
   // current branch if that is a revision on which nothing was done, as while a slider is dragged.
   void revise(Scenario scenario, const std::string& name, bool replace = false);
   // Makes the current branch play `scenario` instead of its own and its commands, and goes to its beginning. Branches
   // that forked from it stay as they are. REQUIRES: no other cursor is on it.
   void rewrite(Scenario scenario);
-  // Removes the scenario's actions that are still to come, and the texts about them. The position stays. With
+  // Removes the scenario's actions that are still to come, and all texts but earlier notes. The position stays. With
   // `on_new_branch` it does so like revise(), otherwise like rewrite(). Returns false if there is none to remove.
   bool cancel_script(bool on_new_branch);
   // Changes the texts of the scenario on all branches that play it. The position stays. Only a moment with a new
   // trigger makes it play them again.
   void annotate(std::string title, std::string description, std::vector<NamedMoment> moments);
+  // The same for the notes and the start, which belong to the current branch. A new branch takes those before its fork.
+  void set_notes(std::vector<NamedMoment> moments, std::optional<NamedMoment> start);
 
   // The world at the current position. Every call that changes the position changes it.
   const sim::World& world() const;
@@ -146,6 +152,7 @@ class Timeline {
   bool has_more_now() const;
   // Whether the position was chosen by its event, as by a step or an action, and not by its time.
   bool is_at_event() const;
+  Position position() const { return {now_us(), event_count(), is_at_event()}; }
   // See Run::place().
   std::optional<sim::Place> place() const;
 
@@ -180,13 +187,16 @@ class Timeline {
   // Beyond the end, gives up if nothing happens for 10 s, and after an hour.
   void seek_event(std::uint64_t event);
   void seek_time(sim::TimeUs time_us);
+  // A position of another branch leads to its event, but not beyond its time.
+  void seek(const Position& position) { seek_in_parts(position).finish(); }
+  Resumable<> seek_in_parts(Position position);
   // Goes to the end of the instant if `place` is nullopt or does not come. Going forward, gives up like run_until().
   bool seek_place(sim::TimeUs time_us, std::optional<sim::Place> place,
                   std::uint64_t most_steps = raft::kNoLimit);
 
   // Executes a command now. At the end of a branch, the command is added to it. In the past, it starts a new branch,
   // which becomes the current one. A command that makes no sense, such as one for an unknown member, is refused.
-  base::Status act(const sim::Command& command);
+  base::Status act(const sim::Command& command, Press press = Press::Own);
   // Goes to just after the branch's last command, if that is still to come.
   void seek_last_act();
   // Starts a new branch with these commands, and goes to just before the first one. REQUIRES: there is at least one,
@@ -231,6 +241,7 @@ class Timeline {
   const History& history() const;
   // The newest lines, at most `limit`, of the current branch's story up to the position.
   Records<StoryLine> story(std::size_t limit) const;
+  Records<StoryLine> whole_story() const;  // also after the position
   // The same for all stored lines, with repeated ones folded (narration_fold.h). Between calls, the newest
   // StoryFold::kReach lines may change.
   const std::vector<StoryLine>& folded_story() const;
@@ -255,6 +266,10 @@ class Timeline {
  private:
   struct Impl;
   explicit Timeline(std::shared_ptr<Impl> impl);
+  // Returns whether there were any. The start counts as one. REQUIRES: `texts` has the moments of scenario().
+  bool drop_later_notes(Scenario& texts) const;
+  // `texts`: a copy of scenario() with other texts, for the current branch or for all that play that.
+  void replace_texts(Scenario texts, bool is_for_all);
   // `saved`: a copy of scenario(), to be played with `acts`.
   void warn_of_changes(Scenario& saved, const Journal& acts) const;
 

@@ -75,7 +75,7 @@ struct Timeline::Impl {
 
   // Another cursor has changed the scenario's texts, which this run still has.
   void catch_up() {
-    const Position position{world().steps(), world().now_us()};
+    const StepCount position{world().steps(), world().now_us()};
     edition = here().edition;
     seek_step(position).finish();
   }
@@ -92,7 +92,7 @@ struct Timeline::Impl {
 
   // Makes `outline` the current branch, and plays it as far as it was simulated.
   Resumable<> replay(const Branch& outline) {
-    const Position end{outline.end_step, outline.view.end_us};
+    const StepCount end{outline.end_step, outline.view.end_us};
     Branch fresh = filled_in(outline, *tree);
     fresh.edition = edition = here().edition + 1;
     set_aside(std::exchange(here(), std::move(fresh)), *tree);
@@ -120,13 +120,14 @@ struct Timeline::Impl {
     if (!world().events().empty()) {
       b.moments = run.moments();
       note_waits(run.story_before_moment());
-      for (StoryLine& line : run.story()) b.story.push_back(std::move(line));
+      std::vector<StoryLine> lines = run.story();
+      b.messages.note(world());
+      if (b.actions.note(world(), lines, b.messages)) b.action_marks.reset();
+      for (StoryLine& line : lines) b.story.push_back(std::move(line));
       for (Mark& mark : marks_of(world())) b.marks.push_back(std::move(mark));
-      if (b.actions.note(world())) b.action_marks.reset();
       note_leader(world(), b.leaders);
       writer.note(world(), b.history);
       written_to = {branch, world().moments()};
-      b.messages.note(world());
       trace_disks(world(), b.disk_work);
       trace_rejections(world(), b.rejections);
       b.story_forgotten += b.story.forget_oldest(kMaxStoryLines);
@@ -224,7 +225,7 @@ struct Timeline::Impl {
     if (last_checkpoint(here(), before)->world().steps() > world().steps()) load(before);
   }
 
-  Resumable<> seek_step(Position position) {
+  Resumable<> seek_step(StepCount position) {
     load([&](const sim::World& w) { return w.steps() <= position.step && w.now_us() <= position.time_us; });
     co_await advance_while([this, step = position.step] { return world().steps() < step; });
     run.advance_to(position.time_us);

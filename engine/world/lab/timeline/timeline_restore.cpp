@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "lab/scenario/rollout.h"
 #include "lab/timeline/timeline_impl.h"
 
 namespace raftarium::lab {
@@ -17,6 +18,13 @@ KeptBranches Timeline::kept() const {
                              {},        b.view.end_us,        b.view.end_event};
     one.acts.assign(b.journal.begin() + static_cast<std::ptrdiff_t>(i.first_own(b)), b.journal.end());
     if (b.view.revised) one.scenario = *b.scenario;
+    if (!b.view.revised && b.scenario != i.branches[b.view.parent].scenario) {
+      one.texts = *b.scenario;
+      one.texts->cluster.members = most_servers(*b.scenario);  // a trigger may name an added server
+      one.texts->actions.clear();
+      one.texts->expectations.clear();
+      one.texts->recording.reset();
+    }
     place[b.view.id] = kept.all.size();
     kept.all.push_back(std::move(one));
   }
@@ -24,6 +32,7 @@ KeptBranches Timeline::kept() const {
   kept.time_us = now_us();
   kept.event = event_count();
   kept.digest = digest();
+  kept.is_at_event = is_at_event() && !run().is_by_hand();
   return kept;
 }
 
@@ -55,17 +64,18 @@ Resumable<> Timeline::restore(KeptBranches kept) {
     co_await i.advance_while(
         [&i, &branch] { return i.world().moments() < branch.end_event && i.has_step_by(branch.end_us); });
     co_await i.begin_instant(branch.end_us);
+    if (!branch.texts) continue;
+    Scenario texts = scenario();
+    texts.title = branch.texts->title;
+    texts.description = branch.texts->description;
+    texts.moments = branch.texts->moments;
+    texts.start = branch.texts->start;
+    replace_texts(std::move(texts), false);
   }
   i.branch = static_cast<BranchId>(kept.at);
-  const std::uint64_t event = std::min(kept.event, i.here().view.end_event);
-  i.load([&](const sim::World& w) { return w.moments() < event; });
-  i.has_arrived = false;
-  co_await i.advance_while([&i, event] { return i.world().moments() < event; });
-  co_await i.begin_instant(kept.time_us);
-  // Finish the instant, unless the position was before one of its events.
-  Run rest = i.run;
-  rest.run_until(now_us(), journal());
-  if (rest.world().moments() == event_count()) i.run_until(now_us());
+  i.load([](const sim::World&) { return false; });
+  const Position position{kept.time_us, std::min(kept.event, i.here().view.end_event), kept.is_at_event};
+  co_await seek_in_parts(position);
 }
 
 }  // namespace raftarium::lab

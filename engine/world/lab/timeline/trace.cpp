@@ -15,21 +15,30 @@ std::uint64_t bytes_of(const raft::Message& message) {
 
 void MessageTrace::note(const sim::World& world) {
   constexpr std::size_t kMaxMessages = 50'000;
+  constexpr std::uint64_t kSmallEntry = 64;  // bytes
   using Kind = sim::Event::Kind;
   for (const sim::Event& event : world.events()) {
     if (event.kind == Kind::Sent) {
       const auto flight = world.flights().find(event.message_id);
       const raft::Term term = flight == world.flights().end() ? event.term : flight->second.message.term;
       const std::uint64_t bytes = flight == world.flights().end() ? 0 : bytes_of(flight->second.message);
+      const bool has_one =
+          flight != world.flights().end() && event.message_entries == 1 && bytes <= kSmallEntry;
       sent_.push_back({event.message_id, event.message_type, event.node, event.peer, term,
                        event.message_index, event.message_entries, bytes, event.message_reject,
-                       event.time_us, world.moments(), -1, 0, false, event.message_heartbeat});
+                       event.time_us, world.moments(), -1, 0, false, event.message_heartbeat,
+                       has_one ? flight->second.message.entries.front() : raft::Entry()});
     } else if (event.kind == Kind::Delivered || event.kind == Kind::Lost) {
       ends_.push_back({event.message_id, event.time_us, world.moments(), event.kind == Kind::Lost});
     }
   }
   sent_.forget_oldest(kMaxMessages);
   ends_.forget_oldest(2 * kMaxMessages);
+}
+
+const TracedMessage* MessageTrace::find(std::uint64_t id) const {
+  const auto found = std::ranges::lower_bound(sent_, id, {}, &TracedMessage::id);
+  return found != sent_.end() && found->id == id ? &*found : nullptr;
 }
 
 MessageTrace MessageTrace::until(std::uint64_t event) const {
@@ -50,8 +59,8 @@ std::vector<TracedMessage> MessageTrace::newest(std::size_t limit, std::vector<T
     const auto message =
         place < reuse.size() && reuse[static_cast<std::size_t>(place)].id == end->id
             ? reuse.begin() + static_cast<std::ptrdiff_t>(place)
-            : std::partition_point(reuse.begin(), reuse.end(),
-                                   [&](const TracedMessage& one) { return one.id < end->id; });
+            : std::partition_point(
+                  reuse.begin(), reuse.end(), [&](const TracedMessage& one) { return one.id < end->id; });
     if (message == reuse.end() || message->id != end->id) continue;
     message->ended_us = end->time_us;
     message->ended_event = end->event;

@@ -26,6 +26,7 @@ struct TracedMessage {
   std::uint64_t ended_event = 0;
   bool lost = false;
   bool heartbeat = false;  // see raft::Message::heartbeat
+  raft::Entry entry{};     // if it carries exactly one, and that is small
 };
 
 // Totals of writes and syncs on all disks. They include those before a disk was wiped.
@@ -55,6 +56,7 @@ class MessageTrace {
   MessageTrace until(std::uint64_t event) const;
   // Sorted by id, and without their ends.
   const Records<TracedMessage>& sent() const { return sent_; }
+  const TracedMessage* find(std::uint64_t id) const;  // among those; may be null
   // At most `limit`, with their ends. The memory of `reuse` is used again.
   std::vector<TracedMessage> newest(std::size_t limit, std::vector<TracedMessage> reuse) const;
 

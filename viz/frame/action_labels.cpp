@@ -1,11 +1,10 @@
-// The short words for actions on the timeline.
+#include "viz/frame/action_labels.h"
 
 #include <algorithm>
 #include <array>
 
 #include "lab/telling/action_words.h"
 #include "viz/frame/entry_words.h"
-#include "viz/panels/timeline/timeline_parts.h"
 
 namespace raftarium::viz {
 namespace {

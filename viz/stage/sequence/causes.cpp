@@ -1,12 +1,12 @@
-// In the space-time diagram: the thing under the pointer, its causes and its effects.
+// In the sequence diagram: the thing under the pointer, its causes and its effects.
 
 #include <algorithm>
 #include <cmath>
 
+#include "lab/telling/message_words.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
-#include "viz/frame/message_names.h"
-#include "viz/panels/dock/spacetime_parts.h"
+#include "viz/stage/sequence/diagram.h"
 
 namespace raftarium::viz {
 namespace {
@@ -15,10 +15,12 @@ namespace {
 std::optional<Moment> moment_on_line(const Diagram& d, Vec2 mouse) {
   for (const MemberView& member : d.frame.members) {
     if (std::fabs(d.y(member.id) - mouse.y) > 5) continue;
-    Moment moment{member.id, 0, std::min(d.time(mouse.x), d.frame.time_us)};
+    const lab::Position pointed = d.position(std::min(mouse.x, d.now()));
+    Moment moment{member.id, 0, std::min(pointed.time_us, d.frame.time_us)};
     for (const lab::TracedMessage& m : d.frame.trace) {
-      if (m.sent_us <= moment.time_us) moment.event = std::max(moment.event, m.sent_event);
-      if (m.ended_us >= 0 && m.ended_us <= moment.time_us)
+      if (m.sent_us <= moment.time_us && m.sent_event <= pointed.event)
+        moment.event = std::max(moment.event, m.sent_event);
+      if (m.ended_us >= 0 && m.ended_us <= moment.time_us && m.ended_event <= pointed.event)
         moment.event = std::max(moment.event, m.ended_event);
     }
     return moment;
@@ -27,12 +29,12 @@ std::optional<Moment> moment_on_line(const Diagram& d, Vec2 mouse) {
 }
 
 Words in_words(const lab::TracedMessage& m) {
-  Words words = paper_name(m.type);
+  Words words = lab::paper_name(raft::apparent_type(m.type, m.heartbeat));
   if (m.entries > 0) words += ", " + digits(m.entries) + (m.entries == 1 ? " entry" : " entries");
   if (m.reject) words += ", rejected";
   if (m.lost) return words + ", lost";
   if (m.ended_us < 0) return words + ", in flight";
-  return words + ", " + text::duration(m.ended_us - m.sent_us);
+  return m.ended_us == m.sent_us ? words : words + ", " + text::duration(m.ended_us - m.sent_us);
 }
 
 Words count_of_messages(std::size_t count, const char* verb, const char* verbs) {
@@ -72,19 +74,20 @@ Pointed chosen_moment(const Diagram& d, const Selection& selection) {
 
 void draw_causes(const Diagram& d, Ui& ui, const Moment& moment, const Causality& causes) {
   const Theme& theme = ui.theme();
-  const float first = std::max(d.plot.x, d.x(0));
-  const float now = std::min(d.x(d.frame.time_us), d.plot.right());
+  const float first = std::max(d.plot.x, d.x(0, 0));
+  const float now = std::min(d.now(), d.plot.right());
   for (const auto& [node, until] : causes.until) {
     const float y = d.y(until.node);
-    const float to = std::min(d.x(until.time_us), d.plot.right());
+    const float to = std::min(d.x(until.time_us, until.event), d.plot.right());
     if (to > first) line(ui.list(), {first, y}, {to, y}, ink(theme.accent), 3.5F);
   }
   for (const auto& [node, from] : causes.from) {
     const float y = d.y(from.node);
-    const float at = std::max(d.x(from.time_us), d.plot.x);
+    const float at = std::max(d.x(from.time_us, from.event), d.plot.x);
     if (now > at) dashed(ui.list(), {{at, y}, {now, y}}, ink(theme.text), 3.5F, 6, 3);
   }
-  ui.list()->AddCircle(im({d.x(moment.time_us), d.y(moment.node)}), 7, ink(theme.text), 24, 2);
+  ui.list()->AddCircle(im({d.x(moment.time_us, moment.event), d.y(moment.node)}), 7, ink(theme.text), 24,
+                       2);
 }
 
 void explain_pointed(const Frame& frame, const Pointed& under, const CausesView& causes,
