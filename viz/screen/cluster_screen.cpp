@@ -27,7 +27,7 @@ const Frame& ClusterScreen::frame() {
                          selection_.logs.from, trace, !playback_.playing(), selection_.settings.from_now_on,
                          rules_looking(), is_still && !selection_.guide.asked, playback_.clock(),
                          selection_.may_show_disks(), is_still, is_still && shows_waiting,
-                         selection_.shows_moves(), !chrome_.delivers_all});
+                         selection_.shows_moves(), !chrome_.delivers_all && !playback_.playing()});
 }
 
 RulesLooking ClusterScreen::rules_looking() const {

@@ -56,6 +56,7 @@ base::Status CaptureRenderer::show(const CaptureOptions& capture, const lab::Pos
   looking.trace = needs == DockTab::Needs::Trace || target.is_sequence ||
                   capture.view.contains("=sequence") || capture.view.contains(kSequenceAsTab);
   looking.decision = !plays || time_us >= capture.to_us || position.event != raft::kNoLimit;
+  looking.sums_up_moves = !plays;  // or a step would seem to happen twice
   looking.waiting = looking.shows_waiting =
       !side_by_side_ && ((plays && position.is_at_event) || (looking.decision && is_at_move(timeline_)));
   frame_ = build_frame(timeline_, looking, std::move(frame_));

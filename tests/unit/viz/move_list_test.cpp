@@ -111,6 +111,7 @@ TEST_SUITE("list of moves") {
     EXPECT(teacher.row(2).contains(teacher.with_names("{1} → {2}: vote? {2} votes for {1}")));
     EXPECT(teacher.row(5).contains(teacher.with_names("{1} wins")));
     EXPECT(teacher.sentence_in("caption.what").contains(teacher.with_names("{1} wins")));
+    EXPECT(teacher.sentence_in("caption.when") == "earlier in this move ");
     EXPECT(teacher.has("moves.setup"));
     teacher.expect_replay();
   }
@@ -236,6 +237,7 @@ TEST_SUITE("list of moves") {
     const std::uint64_t digest = teacher.frame().digest;
     teacher.edit("moves.move.3", "reverse");
     EXPECT(teacher.row(3).contains("Drop"));
+    EXPECT(teacher.view("notice").starts_with("Changed: Drop"));
     EXPECT(teacher.list().misfits == 0);
     teacher.edit("moves.move.3", "reverse");
     teacher.edit("moves.move.6", "replace");
@@ -280,6 +282,20 @@ TEST_SUITE("list of moves") {
     EXPECT(teacher.frame().branches.size() == 2);
     EXPECT(teacher.list().last_number() == 4);
     EXPECT(lab::play(teacher.timeline().script_to_save(), {}).ok);
+  }
+
+  TEST_CASE("a row says that a write is appended, but not that a read is") {
+    for (const char* request : {"read", "propose"}) {
+      for (const std::size_t who : {0U, 1U}) {
+        Annotator teacher("paper");
+        teacher.at_server(who, request);
+        teacher.at_client_message("request", who, "deliver");
+        const std::string row = teacher.row(2);
+        EXPECT_MESSAGE(row.contains("appends the write") == (request == std::string("propose") && who == 0),
+                       row);
+        EXPECT_MESSAGE(row.contains("is not the leader") == (who == 1), row);
+      }
+    }
   }
 
   TEST_CASE("another setting keeps every move in the list") {

@@ -247,10 +247,10 @@ void ScenarioEditor::revise(lab::Scenario script, const std::string& verb, std::
   const bool is_by_hand =
       !is_moved && mark.time_us &&
       std::ranges::binary_search(before->columns, *mark.time_us, {}, &lab::MoveList::Column::time_us);
-  const std::string label =
+  std::string label =
       is_by_hand ? before->label_of({action, 1}) : kept(action_label(mark, script.cluster.names));
   const std::size_t more = before->marks->size() - script.actions.size() - (is_deleted ? 1 : 0);
-  std::string notice = verb + ": " + std::string(base::beginning(label, kMaxLabelBytes));
+  std::string notice;
   if (more > 0) notice += base::text(", and ", more, " more");
   if (is_moved) lab::close_gap(*before->marks, index, script);
   const std::string moved = lab::displacement_warning(bench_.timeline().script(), script);
@@ -261,9 +261,11 @@ void ScenarioEditor::revise(lab::Scenario script, const std::string& verb, std::
   bench_.revise(std::move(script));
   const auto after = bench_.timeline().moves();
   if (gap) bench_.seek(is_deleted || !after->action(action).time_us ? *gap : after->after(action));
+  if (is_by_hand && !is_deleted) label = after->label_of({action, 1});
+  notice = base::text(verb, ": ", base::beginning(label, kMaxLabelBytes), notice);
   if (!moved.empty()) notice += ". " + moved;
   if (is_by_hand && after->misfits > before->misfits)
-    notice += ". The list marks the later steps that no longer fit";
+    notice += ". The list marks the later moves that no longer fit";
   bench_.say(notice + ". Undo reverts it.", false);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "lab/telling/rules.h"
+#include "lab/timeline/move_list.h"
 #include "viz/drawing/sentences.h"
 #include "viz/drawing/text.h"
 
@@ -17,6 +18,15 @@ const ViolationView* violation_to_tell(const Frame& frame, const DecisionMark* d
   if (own != frame.broken.end()) return &*own;
   return frame.broken.empty() || (decision != nullptr && decision->is_stepped_to) ? nullptr
                                                                                   : &frame.broken.front();
+}
+
+// A move of several steps ends on the one that mattered most.
+Words when_of(const DecisionMark& decision, const Frame& frame) {
+  const bool is_recalled = decision.event < frame.event && frame.moves != nullptr &&
+                           frame.moves->column_at(decision.event) != nullptr &&
+                           frame.moves->number_at(decision.event) == frame.moves->number_at(frame.event);
+  return is_recalled && decision.time_us == frame.time_us ? Words("earlier in this move")
+                                                          : time_ago(frame, decision.time_us);
 }
 
 }  // namespace
@@ -41,11 +51,11 @@ Caption caption_for(const Frame& frame, const DecisionMark* decision, bool runs)
             Caption::Tone::Harm, time_ago(frame, violation->time_us)};
   if (!runs && decision != nullptr && !decision->told.what.empty())
     return {Words(decision->told.what), Words(decision->told.why), Caption::Tone::Normal,
-            time_ago(frame, decision->time_us), decision->told.citation};
+            when_of(*decision, frame), decision->told.citation};
   if (!runs && decision != nullptr && !decision->gist.what.empty()) {
     const DecisionMark::Sentence& gist = decision->gist;
     return {Words(gist.what), Words(gist.rule ? gist.why : first_sentence(gist.why)), Caption::Tone::Normal,
-            time_ago(frame, decision->time_us), gist.rule ? lab::cite(*gist.rule) : ""};
+            when_of(*decision, frame), gist.rule ? lab::cite(*gist.rule) : ""};
   }
   if (frame.focus != nullptr) return caption_of(*frame.focus, frame);
   // A task hides the focus, and leaves in the story what may be told.

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <array>
+#include <tuple>
+#include <utility>
 
 #include "viz/actions/controls.h"
 #include "viz/actions/offers.h"
@@ -75,6 +77,19 @@ Words what_waits(const Waiting& waiting) {
   return waiting.retries.empty() ? "Nothing waits" : "The client waits";
 }
 
+// An offer is made of strings, so it is kept between pictures.
+const std::optional<Offer>& kept_offer_to_go_on(const Waiting& waiting, Ui& ui) {
+  struct KeptOffer {
+    std::tuple<bool, bool, std::uint64_t> source;
+    std::optional<Offer> offer;
+  };
+  KeptOffer& kept = ui.kept<KeptOffer>();
+  const std::tuple source(waiting.next.has_value(), waiting.has_operator,
+                          waiting.retries.empty() ? 0 : waiting.retries.back());
+  if (std::exchange(kept.source, source) != source) kept.offer = offer_to_go_on(waiting);
+  return kept.offer;
+}
+
 // Each button has a place of its own, so a press too many hits nothing else.
 void draw_move_buttons(const DockRoom& room, Rect row) {
   const auto& [frame, chrome, selection, commands, ui, area] = room;
@@ -97,7 +112,8 @@ void draw_move_buttons(const DockRoom& room, Rect row) {
     if (!stops) ui.call(control.words());
     row.cut_left(is_brief ? 4 : kSuggestionGap);
   }
-  if (const std::optional<Offer> offer = offer_to_go_on(waiting); offer && row.w >= kTouchTarget) {
+  if (const std::optional<Offer>& offer = kept_offer_to_go_on(waiting, ui);
+      offer && row.w >= kTouchTarget) {
     const Rect at = row.cut_left(std::min(row.w, ui.button_width(offer->label)));
     if (ui.button(at, {offer->name, offer->label, offer->tooltip, ""})) commands.act(offer->command);
   }
@@ -156,16 +172,17 @@ void draw_suggestions(const DockRoom& room) {
     row.cut_right(kSuggestionGap);
   }
   const Waiting& waiting = frame.waiting;
+  const bool can_go_on = kept_offer_to_go_on(waiting, ui).has_value();
   constexpr float kFaultsWidth = 330;
   // Where the faults would make way for the moves, they do so at the pause, and not under the pointer.
   const bool has_both = row.w >= kFaultsWidth + width_of_move_buttons(ui) + kWaitingWords / 2;
-  const bool has_moves = !chrome.playing && waiting.is_shown &&
-                         (!has_both || waiting.next || waiting.is_by_hand || offer_to_go_on(waiting));
+  const bool has_moves =
+      !chrome.playing && waiting.is_shown && (!has_both || waiting.next || waiting.is_by_hand || can_go_on);
   if (!has_moves || has_both) {
     if (is_wide) draw_row_title(ui, row, "Try");
     draw_suggested_faults(room, row, has_moves || guide.is_taken_over ? 0 : kTouchTarget + kSuggestionGap);
   }
-  const float beside_moves = kWaitingWords + (offer_to_go_on(waiting) ? 160.0F : 20.0F);
+  const float beside_moves = kWaitingWords + (can_go_on ? 160.0F : 20.0F);
   if (has_moves && (!has_both || row.w >= width_of_move_buttons(ui) + beside_moves)) {
     const char* name = has_both ? "see" : "try";
     if (draw_picker(ui, row.cut_right(is_wide ? 72 : 62), name, has_both ? "See" : "Try", "", ""))

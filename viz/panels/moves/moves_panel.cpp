@@ -169,11 +169,13 @@ class MovesPanel {
     const bool is_at_start = list_.start && list_.start->position &&
                              list_.start->position->time_us == frame_.time_us &&
                              list_.start->after == list_.made_by(frame_.event);
+    const bool is_writing = view_.writes != MovesView::Writes::Nothing;  // a tooltip would cover the field
     for (const auto& [name, label] : {std::pair("edit.moment", "Add a note"),
                                       {"edit.start", is_at_start ? "Clear the start" : "Start here"}}) {
       const Control& control = control_named(name);
       if (ui_.button(row.cut_left(std::min(row.w, ui_.button_width(label) + 8)),
-                     {Words("moves.") + name, label, control.tooltip, control.key}))
+                     {Words("moves.") + name, label, is_writing ? "" : control.tooltip,
+                      is_writing ? "" : control.key}))
         perform(control, frame_, room_.selection, room_.commands);
       row.cut_left(8);
     }
@@ -190,9 +192,9 @@ class MovesPanel {
     fill(ui_.list(), row, ink(color, 0.1F), kCorner);
     const char* action = view_.inserts ? "Done" : "Delete them";
     Rect link = row.cut_right(text_width(ui_.medium(type::kBody, 0), action) + 20);
-    const Words words = view_.inserts ? Words("Your next moves are inserted here.")
-                                      : digits(list_.misfits) +
-                                            (list_.misfits == 1 ? " step does" : " steps do") + " not fit.";
+    const char* words = view_.inserts        ? "Your next moves are inserted here."
+                        : list_.misfits == 1 ? "One move does not fit."
+                                             : "Some moves do not fit.";
     const Pen pen = ui_.medium(type::kBody, ui_.theme().text);
     draw_text(ui_.list(), pen, {row.x + 10, row.center().y}, fitted(pen, words, row.w - 10));
     ui_.region("moves.banner", row);

@@ -46,7 +46,7 @@ void add_client_message(const sim::World& world, const sim::Command& command, Ac
 }
 
 // What the receiver of a message has done, if the story has no line for that.
-void add_reaction(const sim::World& world, ActionReport& report) {
+void add_reaction(const sim::World& world, const sim::Command& command, ActionReport& report) {
   using Kind = sim::Event::Kind;
   const std::vector<WeighedSentence> all = sentences_of_delivery(world);
   const auto appends = [](const sim::Event& event) {
@@ -57,8 +57,11 @@ void add_reaction(const sim::World& world, ActionReport& report) {
         *std::ranges::max_element(all | std::views::reverse, {}, &WeighedSentence::weight);
     report.outcome = gist.what.empty() ? gist.why : gist.what;
     report.impact = gist.weight == RuleWeight::Routine ? Impact::Routine : Impact::Decision;
-  } else if (report.server != raft::kNone && std::ranges::any_of(world.events(), appends)) {
-    report.outcome = world.name(report.server) + " appends it.";
+  } else if (command.request != 0 && std::ranges::any_of(world.events(), appends)) {
+    const bool is_read =
+        world.requests()[static_cast<std::size_t>(command.request - 1)].kind == sim::Request::Kind::Read;
+    report.outcome = world.name(report.server) +
+                     (is_read ? " appends an entry before it answers." : " appends the write.");
     report.impact = Impact::Decision;
   } else if (std::ranges::contains(world.events(), Kind::Lost, &sim::Event::kind) ||
              (report.server != raft::kNone && !report.is_reply &&
@@ -129,7 +132,7 @@ ActionReport report_on(const sim::World& world, const sim::Event& acted, std::sp
   }
   if (sim::is_of_clients(command.kind) && command.kind != sim::Command::Kind::Load)
     report.request = world.requests().size();
-  if (command.kind == sim::Command::Kind::Deliver) add_reaction(world, report);
+  if (command.kind == sim::Command::Kind::Deliver) add_reaction(world, command, report);
   // The first line is about the action itself.
   for (const StoryLine& line :
        story | std::views::drop(command.kind == sim::Command::Kind::Deliver ? 0 : 1)) {
