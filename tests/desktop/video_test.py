@@ -65,7 +65,8 @@ def test_a_replay_has_its_range_automatic_speed_and_captions(studio, programs):
         return studio.make("a.gif", *words, "--size", "400x240", "--rate", 2).read_bytes()
 
     replay, span = f"?replay=Crash&from=899000{run}", ("--from", "899ms", "--to", "901ms")
-    assert video(replay) == video(run, *span, "--speed", "auto", "--captions")
+    assert video(replay) == video(f"?replay=Crash{run}", *span, "--speed", "auto", "--captions")
+    assert video(replay) != video(replay.replace("=Crash", "=Other"))  # it shows the title
     assert video(replay, "--speed", 0.2, "--captions=false") == video(run, *span)
 
 

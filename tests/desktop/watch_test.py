@@ -26,8 +26,9 @@ def test_a_recording_opens_at_its_violation_and_rejects_actions(open_window):
     desktop.click("safety")
     desktop.until("the violation", lambda s: "properties.words" in s["regions"])
     desktop.click("stage.sequence")
-    # The diagram is taller than the logs, so the servers move.
     desktop.until("the diagram", lambda s: "sequence" in s["regions"])
+    desktop.click("stage.ring")
+    desktop.until("the ring", lambda s: "member.3" in s["regions"])
     desktop.settled()
     desktop.click("member.3")
     desktop.picture("desktop_recording_server")

@@ -132,12 +132,16 @@ test('a replay of moves by hand stops at its note, on a page of another origin',
   assert.notEqual(new URL(frame.url()).origin, new URL(page.url()).origin);
   assert.equal(await frame.locator('.title').textContent(), 'One <b>vote</b> is enough');
   assert.equal(await frame.getByRole('slider').getAttribute('aria-valuetext'), 'move 0 of 3');
-  await frame.getByRole('button', { name: 'Play', exact: true }).click();
-  await until(frame, 'it stops at the note', ({ state }) => !state.playing && state.move === 2);
+  const playUntil = async (position) => {
+    await frame.getByRole('button', { name: 'Play', exact: true }).click();
+    await frame.locator(`[aria-valuetext="${position}"]`).waitFor({ timeout: 60_000 });
+    await until(frame, 'it stops', ({ state }) => !state.playing);
+    assert.equal(await frame.getByRole('slider').getAttribute('aria-valuetext'), position);
+  };
+  await playUntil('move 2 of 3');
   assert.equal(await frame.locator('.note').textContent(), 'Will <i>S1</i> win?');
   await page.screenshot({ path: picturePath('figure_note.png') });
-  await frame.getByRole('button', { name: 'Play', exact: true }).click();
-  await until(frame, 'it ends', ({ state }) => !state.playing && state.move === 3);
+  await playUntil('move 3 of 3');
   assert.match(await frame.locator('.story').textContent(), /S1 wins/);
 });
 
@@ -170,7 +174,7 @@ test("each parameter in the manual's table has its effect", async (tools) => {
     moment: ['=2', ({ moment, time_us: timeUs }) => Boolean(moment) && timeUs > usual.time_us],
     from: ['=1s&t=2s', ({ from_us: fromUs }) => fromUs === 1e6],
     until: ['=1.5s', ({ until_us: untilUs }) => untilUs === 1.5e6],
-    event: [`=2&t=0${movesByHand()}`, ({ move, moves }) => move === 1 && moves === 3],
+    event: [`=2&t=0${movesByHand()}`, ({ what }) => what.startsWith('S1 starts an election')],
     replay: [`&from=200ms${recording}`, ({ time_us: timeUs, until_us: untilUs }) => timeUs === 2e5 && untilUs === 1e6],
     speed: ['=0.001', isSlow],
     stage: ['=rows', ({ regions }) => regions['member.1'][0] === regions['member.2'][0]],

@@ -36,10 +36,9 @@ const RequestView* shown_request(const Stage& stage) {
   // Moves by hand end several requests in one instant.
   for (auto line = frame.story.rbegin();
        ended != nullptr && line != frame.story.rend() && line->time_us >= ended->done_us; ++line) {
+    if (line->topic != lab::Topic::Reply) continue;
     const auto last = std::ranges::find(frame.requests, line->request, &RequestView::id);
-    if (line->topic != lab::Topic::Reply || last == frame.requests.end() || last->open ||
-        last->done_us != ended->done_us)
-      continue;
+    if (last == frame.requests.end() || last->open || last->done_us != ended->done_us) continue;
     ended = &*last;
     break;
   }

@@ -233,7 +233,10 @@ export function elementClass(source) {
       if (differs('playing', 'time_us', 'touched')) this.#send('state', state);
       if (differs('what', 'why') && state.what) this.#send('story', state);
       if (differs('moment') && state.moment) this.#send('moment', state);
-      if (before.playing && !state.playing && state.time_us >= state.until_us) this.#send('end', state);
+      const { move, moves } = this.#stage.state; // it may have stopped at a note within the last instant
+      if (before.playing && !state.playing && state.time_us >= state.until_us && move >= moves) {
+        this.#send('end', state);
+      }
     }
 
     #quietly(done) {

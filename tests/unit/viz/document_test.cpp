@@ -199,10 +199,10 @@ struct RandomUser : Laboratory {
     for (std::uint32_t left = below(3); left > 0; --left) act();
   }
 
-  int notes_ = 0;
+  int notes_written = 0;
   void name_moment_and_act() {
     const lab::Timeline before = timeline();
-    const std::string text = "Look " + std::to_string(++notes_);
+    const std::string text = "Look " + std::to_string(++notes_written);
     name_moment(text);
     if (screen.app().ui().popup_is_open()) screen.key(ImGuiKey_Escape);
     if (below(2) == 0) act();

@@ -1,7 +1,7 @@
 // The menu of a row in the list of moves, and the form that edits an action, a moment or the heading.
 
 #include <algorithm>
-#include <numeric>
+#include <ranges>
 #include <vector>
 
 #include "viz/panels/panels.h"
@@ -19,8 +19,8 @@ std::vector<MoveOffer> offers_for_move(const lab::MoveList& list, const lab::Mov
   using Kind = sim::Command::Kind;
   const lab::ActionMark& first = list.action(move.first);
   const Kind kind = first.action.command.kind;
-  std::vector<std::size_t> actions(move.count);
-  std::iota(actions.begin(), actions.end(), move.first);
+  const auto actions =
+      std::views::iota(move.first, move.first + move.count) | std::ranges::to<std::vector>();
   std::vector<MoveOffer> offers;
   if (move.count == 1 && (kind == Kind::Deliver || kind == Kind::Drop)) {
     offers.push_back({"reverse",

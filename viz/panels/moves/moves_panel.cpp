@@ -76,7 +76,9 @@ struct PlacedMoveRows {
       const lab::ActionMark& mark = list.action(move_in(list, row).first);
       constexpr float kWideLetter = 6.8F;  // px; measuring thousands of rows would slow each move down
       const auto letters = static_cast<float>(mark.report ? mark.report->outcome.size() : 0);
-      lines = !mark.why.empty() || letters * kWideLetter > width - kMoveTextX ? 3 : letters > 0 ? 2 : 1;
+      lines = !mark.why.empty() || letters * kWideLetter > width - kMoveTextX ? 3.0F
+              : letters > 0                                                   ? 2.0F
+                                                                              : 1.0F;
     } else if (row.kind == RowKind::Clock && !row.is_unfolded) {
       lines = 2;
     }

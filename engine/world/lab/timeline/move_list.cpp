@@ -9,6 +9,7 @@
 
 #include "base/encoding.h"
 #include "base/sort.h"
+#include "base/strings.h"
 #include "base/text.h"
 
 namespace raftarium::lab {
@@ -66,7 +67,7 @@ void MoveList::sort_actions() {
       before = keys[at];
   }
   order.resize(keys.size());
-  std::iota(order.begin(), order.end(), 0U);
+  std::iota(order.begin(), order.end(), 0U);  // NOLINT(modernize-use-ranges): libc++ 19
   if (!std::ranges::is_sorted(keys))
     base::sort_stably(order, [&](std::uint32_t a, std::uint32_t b) { return keys[a] < keys[b]; });
   events_.resize(order.size());
