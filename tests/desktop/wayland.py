@@ -49,7 +49,16 @@ class TwoMonitors(Desktop):
         return subprocess.Popen([program, *options, *arguments], env=environment, cwd=self.folder)
 
     def focus(self):
-        self.xdotool("windowfocus", "--sync", self.outputs[self.monitor])
+        """On a busy machine, Weston may miss the first change of focus."""
+        def has_keyboard(state):
+            if state["handled"] > 0:
+                return True
+            for output in (self.outputs[1 - self.monitor], self.outputs[self.monitor]):
+                self.xdotool("windowfocus", "--sync", output)
+            self.xdotool("key", "shift", "sleep", 0.5)
+            return False
+
+        self.until("the window has the keyboard", has_keyboard)
 
     def close(self):
         self.program.terminate()

@@ -125,7 +125,8 @@ test('a replay of moves by hand stops at its note, on a page of another origin',
     return true;
   });
   tools.t.after(site.stop);
-  const page = await (await tools.context({}, `http://${new URL(site.url).hostname}:`)).context.newPage();
+  const { context } = await tools.context({ pixels: true }, `http://${new URL(site.url).hostname}:`);
+  const page = await context.newPage();
   await page.goto(site.url);
   const [frame] = page.mainFrame().childFrames();
   await drawn(frame);
