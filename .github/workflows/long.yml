@@ -12,7 +12,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suites: [--quick visit, --full, safety bugs etcd o3, asan fuzz, asan-unit tsan windows wine wayland macos, fresh]
+        suites:
+          [--quick visit, --full, safety bugs etcd o3, asan fuzz, asan-unit tsan windows wine wayland macos, fresh]
     uses: ./.github/workflows/test.yml
     with:
       arguments: --long ${{ matrix.suites }}

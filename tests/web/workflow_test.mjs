@@ -117,7 +117,7 @@ test('the cache that jobs fall back on is one that a job saves', async () => {
 
 test('the scheduled run has every suite of --long', async () => {
   const group = (name) => read('tests/suites.cmake').match(`set\\(${name}_suites ([^)]*)`)[1];
-  const [quick, full, ...others] = long.match(/suites: \[(.*)\]/)[1].split(', ');
+  const [quick, full, ...others] = long.match(/suites:\s+\[(.*)\]/)[1].split(', ');
   assert.deepEqual([quick, full, others.join(' ')], [`--quick ${group('default')}`, '--full', group('long')]);
 });
 
