@@ -76,7 +76,8 @@ bool holds_reply_for_sync(const sim::World& world, const DecidedStep& step) {
 std::string about_decisions(const sim::World& world) {
   if (world.delivery() == nullptr) return "";
   const DecidedStep step = step_of_delivery(world);
-  std::vector<WeighedSentence> all = sentences_of_delivery(world);
+  std::vector<WeighedSentence> all;
+  add_sentences(step, all);
   std::erase_if(all, [&](const WeighedSentence& one) {
     return one.rule && (std::ranges::contains(kToldElsewhere, std::pair(*one.rule, one.is_taken)) ||
                         (one.rule == raft::Rule::HigherTerm && step.has_led()));
