@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "lab/telling/grounds.h"
 #include "lab/telling/message_words.h"
 #include "sim/changed_rules.h"
 #include "viz/frame/conflicts.h"
@@ -41,9 +42,9 @@ Words label_of_append_reply(const Frame& frame, const raft::Message& m) {
 
 Words label_of_vote_reply(const raft::Message& m, raft::Refusal reason) {
   const lab::MessageWords words = lab::words_of(m.type);
-  const char* const refusal = lab::words_of_vote_refusal(reason).label;
-  if (!m.reject || *refusal == '\0') return m.reject ? words.rejecting_label : words.label;
-  return Words(lab::fill_vote_refusal(refusal, "", m.term));
+  if (!m.reject) return words.label;
+  const std::string refusal = lab::words_of_vote_refusal(reason, "", m.term).label;
+  return refusal.empty() ? Words(words.rejecting_label) : Words(refusal);
 }
 
 }  // namespace

@@ -125,11 +125,15 @@ void explain_repair(Reasons& out) {
   }
 }
 
+// Nullopt while that is not known.
+std::optional<bool> can_occur(const EditorRoom& room) {
+  if (!room.answers.contradictions.empty()) return false;
+  return room.answers.occurrence ? room.answers.occurrence->possible : std::nullopt;
+}
+
 std::string occurrence_in_brief(const EditorRoom& room) {
-  if (!room.answers.contradictions.empty()) return "No";
-  if (!room.answers.occurrence) return "Searching for a history …";
-  const std::optional<bool>& possible = room.answers.occurrence->possible;
-  return !possible ? "No history found within the bounds" : *possible ? "Yes" : "No";
+  if (const std::optional<bool> possible = can_occur(room)) return *possible ? "Yes" : "No";
+  return room.answers.occurrence ? "No history found within the bounds" : "Searching for a history …";
 }
 
 std::string winners_in_brief(const EditorRoom& room) {
@@ -199,9 +203,9 @@ float draw_table_answers(const EditorRoom& room, const Rect& area) {
     if (it.clicked) room.next_question = row.question;
     fill(ui.list(), card, ink(it.hovered ? theme.hover : theme.raised), kCorner);
     outline(ui.list(), card, ink(is_open ? theme.accent : theme.line), kCorner, is_open ? 2.0F : 1.0F);
-    const Pen pen = ui.semibold(type::kLarge, brief == "No"    ? theme.bad
-                                              : brief == "Yes" ? theme.good
-                                                               : theme.text);
+    const std::optional<bool> verdict =
+        row.question == TableQuestion::Occur ? can_occur(room) : std::nullopt;
+    const Pen pen = ui.semibold(type::kLarge, !verdict ? theme.text : *verdict ? theme.good : theme.bad);
     draw_text(ui.list(), ui.regular(type::kBody, theme.muted), {card.x + 12, card.y + 16}, row.words);
     draw_text(ui.list(), pen, {card.x + 12, card.y + 37}, fitted(pen, brief, card.w - 24));
   }

@@ -90,8 +90,8 @@ ClientWords words_of_box(const Stage& stage, const RequestView* request) {
     return {"Client: stale read", Words(request->value) + ", not " + request->missed, true};
   if (buttons == 1) return {request->read ? Words("read ") + request->value : "done: " + what, "Write"};
   if (request->read) return {"Client read", Words(request->value)};
-  if (request->written && what.starts_with("write ") && what.size() <= 16)
-    return {"Client", what.substr(6) + " is saved"};
+  if (request->written && request->key.size() + request->written->size() < 10)
+    return {"Client", Words(request->key) + "=" + *request->written + " is saved"};
   return {"Client: done", what};
 }
 

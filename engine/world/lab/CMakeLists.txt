@@ -20,7 +20,7 @@ raftarium_module(
     telling/narration_waits.cpp telling/rules.cpp
     telling/backlogs.cpp telling/campaigns.cpp telling/ground_truth.cpp telling/livelock.cpp
     telling/recoveries.cpp telling/stalls.cpp telling/decision_words.cpp timeline/action_report.cpp
-    telling/message_words.cpp timeline/move_edits.cpp timeline/move_list.cpp
+    telling/grounds.cpp telling/message_words.cpp timeline/move_edits.cpp timeline/move_list.cpp
     telling/narration_messages.cpp telling/narration_reads.cpp telling/narration_snapshots.cpp
     timeline/action_tracker.cpp timeline/causes.cpp timeline/compare.cpp timeline/kept_session.cpp timeline/moments.cpp
     timeline/pending_triggers.cpp timeline/play.cpp timeline/run.cpp timeline/timeline.cpp
@@ -39,7 +39,7 @@ raftarium_module(
     telling/rule_verdict.cpp scenario/scripted_cluster.cpp code/source_index.cpp code/code_page.cpp
   HEADERS
     scenario/scenario_parts.h scenario/servers.h
-    telling/vote_grounds.h telling/decision_words.h timeline/action_report.h telling/message_words.h
+    telling/grounds.h telling/decision_words.h timeline/action_report.h telling/message_words.h
     timeline/move_edits.h timeline/move_list.h timeline/position.h
     scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h scenario/validation.h
     scenario/scenario_json.h scenario/settings.h timeline/action_marks.h

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "narration_facts.h"
 
 namespace raftarium::lab::facts {
@@ -44,10 +45,6 @@ bool timer_ran_out(const Said& s) {
   return was.election_elapsed_ticks + jumped_ticks(s, s.line.node) >= was.randomized_election_timeout_ticks;
 }
 
-bool is_older(std::uint64_t index, std::uint64_t term, std::uint64_t than_index, std::uint64_t than_term) {
-  return term != than_term ? term < than_term : index < than_index;
-}
-
 // True if the candidate's request says that its log ends with this entry.
 bool asked_with(const Said& s, NodeId candidate, NodeId voter, std::uint64_t index, std::uint64_t at_term) {
   const auto is = [&](const raft::Message& m) {
@@ -55,14 +52,6 @@ bool asked_with(const Said& s, NodeId candidate, NodeId voter, std::uint64_t ind
   };
   return was_coming(s.before, Type::MsgVote, candidate, voter, is) ||
          was_coming(s.before, Type::MsgPreVote, candidate, voter, is);
-}
-
-bool ends_at(const Said& s, NodeId node, std::uint64_t index, std::uint64_t at_term) {
-  const auto is = [&](const sim::World& world) {
-    const raft::Status now = status(world, node);
-    return now.last_index.value() == index && now.last_term.value() == at_term;
-  };
-  return is(s.before) || is(s.after) || caught_up(s, node) || ended(s, node);
 }
 
 bool has_led(const Said& s, NodeId node, std::uint64_t in_term) {
@@ -140,16 +129,27 @@ bool had_uncommitted(const Said& s, std::uint64_t first, std::uint64_t last) {
          (was.hard_state.commit.value() + 1 == first && was.last_index.value() == last);
 }
 
-// True if the candidate's log still ends as its request says.
-bool still_ends_at(const Said& s, std::uint64_t index, std::uint64_t at_term) {
+// True if a request of the candidate, which is named first, describes a log for which `holds` is true. `holds` also gets
+// the end of the voter's log. Unless the line says otherwise, the candidate's log still ends like that.
+template <class Holds>
+bool compares_logs(const Said& s, const Holds& holds) {
   const raft::Status now = status(s.after, s.who());
-  return now.last_index.value() == index && (index == 0 || now.last_term.value() == at_term);
+  const auto is = [&](const raft::Message& m) {
+    const bool is_same = now.last_index == m.index && (m.index.is_zero() || now.last_term == m.log_term);
+    const auto with = [&](const sim::World& world) {
+      const raft::Status own = status(world, s.line.node);
+      return holds(raft::EntryId{m.log_term, m.index},
+                   std::optional(raft::EntryId{own.last_term, own.last_index}));
+    };
+    const bool is_unknown = caught_up(s, s.line.node) || ended(s, s.line.node);
+    return is_same != s.line.why.contains("has changed since") &&
+           (with(s.before) || with(s.after) ||
+            (is_unknown && holds(raft::EntryId{m.log_term, m.index}, std::optional<raft::EntryId>())));
+  };
+  return was_coming(s.before, Type::MsgVote, s.who(), s.line.node, is) ||
+         was_coming(s.before, Type::MsgPreVote, s.who(), s.line.node, is);
 }
 
-bool was_too_old(const Said& s) {
-  return asked_with(s, s.who(0), s.who(1), s.n(0), s.n(1)) && ends_at(s, s.who(1), s.n(2), s.n(3)) &&
-         is_older(s.n(0), s.n(1), s.n(2), s.n(3));
-}
 template <Type kRequest, Type kReply>
 bool is_left_unanswered(const Said& s) {
   const auto is_reply = [&](const sim::Event& e) {
@@ -163,13 +163,6 @@ bool is_left_unanswered(const Said& s) {
          was_coming(s.before, kRequest, s.who(1), s.who(0),
                     [&](const raft::Message& m) { return m.term.value() == s.n(); });
 }
-
-bool is_too_old(const Said& s) { return was_too_old(s) && still_ends_at(s, s.n(0), s.n(1)); }
-
-bool was_empty(const Said& s) {
-  return asked_with(s, s.who(0), s.who(1), 0, 0) && ends_at(s, s.who(1), s.n(0), s.n(1)) && s.n(0) > 0;
-}
-bool is_empty(const Said& s) { return was_empty(s) && still_ends_at(s, 0, 0); }
 
 // True if no member has applied a later configuration than the line's member.
 bool has_newest(const Said& s) {
@@ -222,11 +215,6 @@ bool won_with(const Said& s, std::uint64_t index) {
 bool overwrites_uncommitted(const Said& s) {
   const std::uint64_t from = number_after(s.line.what, "from index ");
   return status(s.before, s.line.node).hard_state.commit.value() < from && s.line.term.value() == s.n();
-}
-
-bool follows_in_term(const Said& s) {
-  const raft::Status now = status(s.after, s.line.node);
-  return now.soft_state.leader == s.who() && now.hard_state.term.value() == s.n();
 }
 
 constexpr Sentence kCore[] = {
@@ -333,17 +321,34 @@ constexpr Sentence kCore[] = {
               was_coming(s.before, Type::MsgVote, s.who(1), s.who(0),
                          [&](const raft::Message& m) { return m.term.value() == s.n(); });
      }},
-    {"{S}'s log is out of date: it ends at entry {n} of term {n}, {S}'s at entry {n} of term {n}.",
-     is_too_old},
-    {"{S}'s log is also out of date: it ends at entry {n} of term {n}, {S}'s at entry {n} of term {n}.",
-     is_too_old},
-    {"{S}'s log is out of date: it is empty, {S}'s ends at entry {n} of term {n}.", is_empty},
-    {"{S}'s log is also out of date: it is empty, {S}'s ends at entry {n} of term {n}.", is_empty},
-    {"{S}'s log was out of date when it sent the request: it ended at entry {n} of term {n}, {S}'s ends "
-     "at entry {n} of term {n}.",
-     was_too_old},
-    {"{S}'s log was out of date when it sent the request: it was empty, {S}'s ends at entry {n} of term {n}.",
-     was_empty},
+    {"{S}'s log is empty, and its own is not.",
+     [](const Said& s) {
+       return compares_logs(s, [](auto theirs, auto own) {
+         return theirs.index.is_zero() && (!own || !own->index.is_zero());
+       });
+     }},
+    {"{S}'s log ends in term {n}, and its own in term {n}, which is later.",
+     [](const Said& s) {
+       return s.n(0) < s.n(1) && compares_logs(
+                                     s,
+                                     [&](auto theirs, auto own) {
+                                       return theirs.term.value() == s.n(0) &&
+                                              (!own || own->term.value() == s.n(1));
+                                     });
+     }},
+    {"Both logs end in term {n}, and {S}'s is shorter: {n} < {n}.",
+     [](const Said& s) {
+       return s.n(1) < s.n(2) &&
+              compares_logs(
+                  s,
+                  [&](auto theirs, auto own) {
+                    return theirs == raft::EntryId{raft::Term(s.n(0)), raft::Index(s.n(1))} &&
+                           (!own || *own == raft::EntryId{theirs.term, raft::Index(s.n(2))});
+                  });
+     }},
+    {"The last term counts first.", [](const Said& s) { return s.line.why.contains("which is later."); }},
+    {"That is what the request says, but {S}'s log has changed since.",
+     [](const Said& s) { return compares_logs(s, [](auto, auto) { return true; }); }},
     {"It considers {S}'s log out of date, although the request shows that it is as up to date as its own.",
      [](const Said& s) {
        const raft::Status own = status(s.before, s.line.node);
@@ -355,20 +360,20 @@ constexpr Sentence kCore[] = {
        return role(s.after, s.line.node) == raft::Role::Leader &&
               term(s.after, s.line.node).value() == s.n();
      }},
-    {"{S} already leads term {n}.",
-     [](const Said& s) { return follows_in_term(s) && leads(s.after, s.who(), s.n()); }},
-    {"It still believes that {S} is the leader of term {n}.",
-     [](const Said& s) { return follows_in_term(s) && !leads(s.after, s.who(), s.n()); }},
-    {"It is a candidate in term {n} too and has voted for itself.",
+    {"It already follows {S} in this term.",
      [](const Said& s) {
        const raft::Status now = status(s.after, s.line.node);
-       return now.hard_state.vote == s.line.node && now.hard_state.term.value() == s.n() &&
-              now.soft_state.role == raft::Role::Candidate;
+       return now.soft_state.leader == s.who() && now.hard_state.term == s.line.term;
      }},
-    {"It was a candidate in term {n} itself and has voted for itself.",
+    {"It has voted for itself.",
      [](const Said& s) {
-       return voted_in(s, s.line.node, s.n()) && role(s.after, s.line.node) != raft::Role::Candidate;
+       const raft::Status now = status(s.after, s.line.node);
+       return now.soft_state.role == raft::Role::Candidate
+                  ? now.hard_state.vote == s.line.node && now.hard_state.term == s.line.term
+                  : voted_in(s, s.line.node, s.line.term.value());
      }},
+    {"A second vote in one term could elect a second leader.",
+     [](const Said& s) { return status(s.after, s.line.node).hard_state.vote != raft::kNone; }},
     {"It voted for itself in term {n} when it was forced to start a new cluster.",
      [](const Said& s) {
        const raft::HardState now = status(s.after, s.line.node).hard_state;
@@ -397,8 +402,8 @@ constexpr Sentence kCore[] = {
        return (leads(s.before, s.line.node, s.n()) || std::ranges::any_of(s.after.events(), wins)) &&
               !leads(s.after, s.line.node, s.n());
      }},
-    {"Each server has one vote per term, and in term {n} it voted for {S}.",
-     [](const Said& s) { return voted_in(s, s.who(), s.n()); }},
+    {"It has already voted for {S}.",
+     [](const Said& s) { return voted_in(s, s.who(), s.line.term.value()); }},
     {"It still follows {S}: its election timer has not expired.",
      [](const Said& s) {
        const raft::Status now = status(s.after, s.line.node);
@@ -410,9 +415,11 @@ constexpr Sentence kCore[] = {
        return status(s.after, s.line.node).soft_state.leader == raft::kNone &&
               s.after.config().of(s.line.node).check_quorum;
      }},
-    {"It is already in term {n}.",
+    {"The message's term {n} is older than {S}'s own term {n}.",
      [](const Said& s) {
-       return term(s.before, s.line.node).value() <= s.n() && term(s.after, s.line.node).value() >= s.n();
+       return s.who() == s.line.node && s.n(0) < s.n(1) &&
+              s.line.what.ends_with(base::text(" term ", s.n(0), '.')) &&
+              term(s.before, s.line.node).value() <= s.n(1) && term(s.after, s.line.node).value() >= s.n(1);
      }},
     // Leaders that step down.
     {"{S} steps down as leader of term {n}.",
@@ -468,8 +475,8 @@ constexpr Sentence kCore[] = {
        return was_coming(s.after, Type::MsgTimeoutNow, s.line.node, s.who()) ||
               !s.after.network().connected(s.line.node, s.who());
      }},
-    {"A leader of term {n} becomes a follower when it sees a higher term (§5.1).",
-     [](const Said& s) { return term(s.before, s.line.node).value() == s.n(); }},
+    {"A server that sees a higher term adopts it, clears its vote and becomes a follower (§5.1).",
+     [](const Said& s) { return term(s.before, s.line.node) == s.line.term; }},
     // Logs.
     {"{S}'s log is overwritten from index {n} on.",
      [](const Said& s) {
@@ -547,7 +554,7 @@ constexpr Sentence kCore[] = {
     {"{S} rejects a configuration change.", [](const Said& s) { return runs(s.after, s.who()); }},
     {"No voter would be left.",
      [](const Said& s) { return leaves_nobody(s) || was_passed_on(s) || has_replayed(s); }},
-    {"An earlier configuration change is not applied yet.",
+    {"The previous change has not taken effect yet.",
      [](const Said& s) {
        const raft::Status was = status(s.before, s.line.node);
        return was.applied < was.last_index;

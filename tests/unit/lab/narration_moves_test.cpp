@@ -84,7 +84,7 @@ TEST_CASE("a delivery by hand says what its receiver has decided, and why") {
        "S1's AppendEntries to S2 arrives. S2 has this entry already. It keeps its later entries: only a "
        "conflict removes any."},
       {kEtcd, stale,
-       "S1's heartbeat to S2 arrives. S2 rejects S1's heartbeat. Its term 1 is older than S2's own term 2."},
+       "S1's heartbeat to S2 arrives. S2 rejects S1's heartbeat. The message's term 1 is older than S2's own term 2."},
       {kEtcd, stale + delivery(2, 1, "AppResp"), "S2's rejection of S1's old term arrives. "},
       {kEtcd,
        election() + delivery(1, 2, "App") + delivery(2, 1, "AppResp") + delivery(1, 3, "App") +

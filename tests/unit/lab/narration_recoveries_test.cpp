@@ -273,7 +273,7 @@ TEST_CASE("a restart and a rejected vote tell the part that a snapshot plays") {
       checked_story(3, "0.6s", base::text(kSteady, R"(, "check_quorum": false, "pre_vote": false)"),
                     compacts + R"({"at": "0.4s", "do": "crash", "node": "S1"},
     {"at": "0.4s", "do": "heal_all"}, {"at": "0.4s", "do": "timeout", "node": "S3"})"),
-      {"S2's at entry 2 of term 1. S2's last entry is in its snapshot"});
+      {"S3's is shorter: 1 < 2. S2's last entry is in its snapshot"});
 }
 
 TEST_CASE("a snapshot of an earlier term explains why another one is sent twice") {

@@ -1,6 +1,7 @@
 #include "lab/telling/narration.h"
 
 #include "support/test.h"
+#include <array>
 
 namespace raftarium::lab {
 namespace {
@@ -255,22 +256,17 @@ TEST_CASE("a refused vote is explained by the vote already given, or by the logs
   for (const std::string& why : reasons) {
     CAPTURE(why);
     EXPECT(why.find("S0") == std::string::npos);
-    const bool explains =
-        why.find("Each server has one vote per term, and in term ") != std::string::npos ||
-        why.find("voted for itself") != std::string::npos ||
-        why.find(" already leads term ") != std::string::npos ||
-        why.find("It is the leader of term ") != std::string::npos ||
-        why.find("'s log is out of date: it ends at ") != std::string::npos ||
-        why.find("'s log is out of date: it is empty, ") != std::string::npos ||
-        why.find("'s log was out of date when it sent the request: ") != std::string::npos ||
-        why.find(": its election timer has not expired.") != std::string::npos ||
-        why.find("It is already in term") != std::string::npos;
+    const bool explains = std::ranges::any_of(
+        std::array{"It has already voted for ", "voted for itself", "It already follows ", "It is the leader of term ",
+                   ", which is later.", "'s is shorter: ", "'s log is empty, ", ": its election timer has not expired.",
+                   " is older than "},
+        [&](const char* reason) { return why.contains(reason); });
     EXPECT(explains);
   }
   // If the vote was already given, that is the reason, even if the log is also too old.
   EXPECT(std::any_of(reasons.begin(), reasons.end(), [](const std::string& why) {
-    const std::size_t logs = why.find("'s log is also out of date: ");
-    return logs != std::string::npos && why.find("term ") < logs;
+    return (why.starts_with("It has ") || why.starts_with("It already ") || why.starts_with("It is the leader")) &&
+           why.contains(" log");
   }));
 }
 

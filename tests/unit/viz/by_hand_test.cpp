@@ -474,7 +474,7 @@ TEST_SUITE("by hand") {
       Lecturer lecturer("etcd");
       const std::string ignores = base::text("ignores.", lecturer.ids[3].value());
       elect(lecturer, 1);
-      lecturer.expect_said("It has heard from the leader, {0}, within the last");
+      lecturer.expect_said("It still follows {0}: its election timer has not expired.");
       EXPECT(lecturer.has(ignores));
       lecturer.at_server(0, fault);
       lecturer.at_server(1, "timeout");

@@ -122,14 +122,14 @@ const std::vector<MarkClaim> kMarkClaims{
               (f.has_majority() || !f.mark.mistake.empty());
      }},
     {"It has no majority", [](Facts f) { return !f.has_majority(); }},
-    {"No majority has replied", [](Facts f) { return !f.has_majority(); }},
+    {"has not heard from a majority", [](Facts f) { return !f.has_majority(); }},
     {"starts an election for term #",
      [](Facts f) {
        return f.after.hard_state.term.value() == f.n[0] && f.after.hard_state.vote == f.after.id;
      }},
     {"applies entry #",
      [](Facts f) { return f.before.applied.value() < f.n[0] && f.n[0] <= f.after.applied.value(); }},
-    {"has heard from the leader, S#", [](Facts f) { return f.after.soft_state.leader.value() == f.n[0]; }},
+    {"It still follows S#", [](Facts f) { return f.after.soft_state.leader.value() == f.n[0]; }},
     {"appends a client's write as entry #",
      [](Facts f) {
        return f.before.last_index.value() < f.n[0] && f.has_term(f.n[0], f.after.hard_state.term.value());

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "base/text.h"
-#include "lab/telling/vote_grounds.h"
+#include "lab/telling/grounds.h"
 #include "raft/inspection.h"
 #include "viz/frame/conflicts.h"
 #include "viz/frame/entry_words.h"
@@ -37,13 +37,12 @@ void add_compared_cells(const ReplayedStep& step, DecisionMark& mark) {
   const raft::Decision* vote = step.find(raft::Rule::Vote);
   if (vote == nullptr) vote = step.find(raft::Rule::PreVote);
   if (vote != nullptr) {
-    const lab::VoteGrounds grounds(*vote);
-    mark.turns_on_vote = vote->rule == raft::Rule::Vote && !grounds.is_free;
+    const lab::Ballot ballot(*vote);
+    mark.turns_on_vote = vote->rule == raft::Rule::Vote && !ballot.is_free;
     // If only its vote was spent, the logs did not decide.
-    if ((!grounds.is_free && grounds.is_up_to_date) || grounds.log() == lab::VoteGrounds::Log::Equal)
-      return;
-    const raft::EntryId own = grounds.voter;
-    const raft::EntryId theirs = grounds.candidate;
+    if ((!ballot.is_free && ballot.is_up_to_date) || ballot.candidate == ballot.voter) return;
+    const raft::EntryId own = ballot.voter;
+    const raft::EntryId theirs = ballot.candidate;
     mark_if_unchanged(step, mark.server, own.index, own.term.value(), mark);
     mark_if_unchanged(step, vote->peer, theirs.index, theirs.term.value(), mark);
     if (own.term != theirs.term)

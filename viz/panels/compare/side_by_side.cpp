@@ -79,7 +79,7 @@ void draw_side_heading(const SideView& side, const SideView& other, std::size_t 
       ui.regular(is_low ? type::kSmall : type::kBody, side.frame->broken.empty() ? theme.muted : theme.bad);
   const bool is_copy = side.title.empty() && which == 1;
   const Frame& frame = *side.frame;
-  const bool was_resized = side.title.ends_with(" servers") && frame.cluster_now &&
+  const bool was_resized = other.frame->cluster->members != frame.cluster->members && frame.cluster_now &&
                            frame.cluster_now->members != frame.cluster->members;
   const Words words = Words(kSideLetters.at(which)) + "   " +
                       (is_copy ? "The same as A" : side.title.c_str()) +

@@ -124,7 +124,7 @@ const std::shared_ptr<const sim::WorldConfig>& shown_cluster(const SettingsRoom&
 
 // Whether the running cluster has changed this setting, so that a change from the start would not show.
 bool is_rolled_out(const SettingsRoom& room, const lab::SettingInfo& info) {
-  if (!info.per_server && info.group != "Network") return false;
+  if (!info.per_server && info.group != lab::kNetworkGroup) return false;
   const auto changes = lab::setting_differences(*shown_cluster(room, room.frame), *room.frame.cluster);
   return std::ranges::any_of(changes,
                              [&](const lab::SettingDifference& one) { return one.setting == &info; });

@@ -157,8 +157,8 @@ void draw_setting_rows(const SettingsRoom& room, SettingsColumn& column) {
   const SettingsView& view = room.selection.settings;
   std::string_view group;
   for (const lab::SettingInfo& info : lab::setting_infos()) {
-    const bool is_possible =
-        info.per_server || (view.server == raft::kNone && (!view.from_now_on || info.group == "Network"));
+    const bool is_possible = info.per_server || (view.server == raft::kNone &&
+                                                 (!view.from_now_on || info.group == lab::kNetworkGroup));
     if (!is_possible || !passes_filter(info, view.filter)) continue;
     if (info.group != group) draw_group_heading(room.ui, column, group = info.group);
     draw_setting_row(room, info, column);

@@ -7,7 +7,7 @@
 
 #include "base/text.h"
 #include "classroom/game/decision_parts.h"
-#include "lab/telling/vote_grounds.h"
+#include "lab/telling/grounds.h"
 
 namespace raftarium::classroom {
 
@@ -22,6 +22,7 @@ class PromptWriter {
         message_(point.message),
         state_(point.before.hard_state),
         role_(point.before.soft_state.role),
+        names_(world.config().names),
         sender_(world.name(point.message.from)) {}
 
   void write() {
@@ -70,17 +71,23 @@ class PromptWriter {
     point_.prompts.back().because = std::move(reason);
   }
 
+  std::string in_words(const std::vector<lab::Grounds>& grounds) const {
+    return lab::sentences_of(grounds, names_, true, lab::Person::Second);
+  }
+
+  void because_of_terms(Situation situation, lab::Reason reason) {
+    because(situation,
+            in_words({{reason, message_.to, message_.from, {message_.term, {}}, {state_.term, {}}}}));
+  }
+
   // Returns false, and explains nothing, unless the message is of an old term.
   bool because_it_is_stale() {
     if (message_.term >= state_.term) return false;
     const bool is_reply = raft::is_response(message_.type);
-    because(is_reply                                     ? Situation::StaleReply
-            : point_.kind == DecisionPoint::Kind::Append ? Situation::StaleAppend
-                                                         : Situation::StaleVoteRequest,
-            say("This ", is_reply ? "reply" : "request", " is from term ", message_.term,
-                ", and you are in term ", state_.term, ". ",
-                is_reply ? "It says nothing about your term, so you ignore it."
-                         : "You reject it, and your reply tells " + sender_ + " about the newer term."));
+    because_of_terms(is_reply                                     ? Situation::StaleReply
+                     : point_.kind == DecisionPoint::Kind::Append ? Situation::StaleAppend
+                                                                  : Situation::StaleVoteRequest,
+                     is_reply ? lab::Reason::StaleReply : lab::Reason::StaleRequest);
     return true;
   }
 
@@ -88,10 +95,7 @@ class PromptWriter {
     ask(&Choice::term, "Your term is now", numbers({state_.term.value(), message_.term.value()}),
         say("Raft would ", message_.term > state_.term ? "move on to" : "stay in", " term ",
             point_.right.term, "."));
-    if (because_it_is_stale()) return;
-    because(Situation::HigherTerm,
-            say("Term ", message_.term, " is higher than your term ", state_.term,
-                ". You adopt it before anything else, which clears your vote and makes you a follower."));
+    if (!because_it_is_stale()) because_of_terms(Situation::HigherTerm, lab::Reason::HigherTerm);
   }
 
   void ask_role() {
@@ -110,21 +114,13 @@ class PromptWriter {
         : after == role_           ? "Raft would remain the leader."
                                    : "Raft would become the leader.");
     if (because_it_is_stale()) return;
-    if (message_.term > state_.term) {
-      return because(Situation::HigherTerm,
-                     say(sender_, "'s message has term ", message_.term, ", so your term ", state_.term,
-                         " is over. Whoever sees a higher term becomes a follower."));
-    }
+    if (message_.term > state_.term)
+      return because_of_terms(Situation::HigherTerm, lab::Reason::HigherTerm);
     const raft::Decision* count = handling_.by(Rule::CountVotes);
-    if (count == nullptr) {
-      return because(Situation::Yields, say("Only a leader sends AppendEntries, so ", sender_,
-                                            " has won term ", state_.term, "."));
-    }
-    const std::string votes =
-        say("With your own, you have ", count->counted.size(), " of ", count->voters, " votes");
-    if (count->taken) return because(Situation::Wins, votes + ". That is a majority.");
-    because(Situation::TooFewVotes, say(votes, ", and need ", count->voters / 2 + 1,
-                                        ". You wait for more votes, for a leader or for your timer."));
+    if (count == nullptr) return because_of_terms(Situation::Yields, lab::Reason::RivalHasWon);
+    because(count->taken ? Situation::Wins : Situation::TooFewVotes,
+            say("With your own, you have ", count->counted.size(), " of ", count->voters, " votes. ",
+                in_words(lab::grounds_of(*count))));
   }
 
   void ask_vote() {
@@ -132,30 +128,13 @@ class PromptWriter {
         point_.right.accepts == 1 ? "Raft would grant this vote." : "Raft would reject this request.");
     if (because_it_is_stale()) return;
     const raft::Decision& vote = *handling_.by(Rule::Vote);
-    const raft::Status& mine = point_.before;
-    const lab::VoteGrounds grounds(vote);
-    using Log = lab::VoteGrounds::Log;
-    if (!grounds.is_free) {
-      return because(Situation::VoteTaken, say("You have already voted in term ", state_.term,
-                                               ". A second vote could elect a second leader."));
-    }
-    const std::string terms =
-        say("ends in term ", message_.log_term, ", and yours in term ", mine.last_term);
-    const std::string lengths =
-        say("Both logs end in term ", mine.last_term, ", so the length decides: ", sender_,
-            "'s ends at index ", message_.index, ", and yours at ", mine.last_index, ".");
-    if (!vote.taken && grounds.log() == Log::Shorter) return because(Situation::LogBehind, lengths);
-    if (!vote.taken && grounds.log() == Log::Empty)
-      return because(Situation::LogBehind, say(sender_, "'s log is empty, and yours is not."));
-    if (!vote.taken && message_.index <= mine.last_index)
-      return because(Situation::LogBehind, say(sender_, "'s log ", terms, ". Yours is more up to date."));
-    if (!vote.taken || message_.index < mine.last_index) {
-      return because(vote.taken ? Situation::ShorterButNewer : Situation::LongerButOlder,
-                     say(sender_, "'s log is ", vote.taken ? "shorter" : "longer", ", but it ", terms,
-                         ". The last term counts first."));
-    }
-    because(Situation::VoteFree, say("You have voted for nobody else in term ", message_.term, ", and ",
-                                     sender_, "'s log is at least as up to date as yours."));
+    const lab::Ballot ballot(vote);
+    const bool has_longer_log = ballot.candidate.index > ballot.voter.index;
+    const bool has_shorter_log = ballot.candidate.index < ballot.voter.index;
+    because(!ballot.is_free ? Situation::VoteTaken
+            : vote.taken    ? (has_shorter_log ? Situation::ShorterButNewer : Situation::VoteFree)
+                            : (has_longer_log ? Situation::LongerButOlder : Situation::LogBehind),
+            in_words(lab::grounds_of(vote)));
   }
 
   void ask_consistency() {
@@ -163,20 +142,10 @@ class PromptWriter {
         point_.right.accepts == 1 ? "Raft would accept this request." : "Raft would reject this request.");
     if (because_it_is_stale()) return;
     const raft::Decision& check = *handling_.by(Rule::AppendConsistency);
-    const Index prev = message_.index;
-    if (check.taken) {
-      because(Situation::Matches, prev.is_zero()
-                                      ? "prevLogIndex is 0, and every log matches there."
-                                      : say("Your entry ", prev, " is of term ", message_.log_term,
-                                            ", as prevLogTerm says. So the logs are equal up to there."));
-    } else if (!check.holds[0]) {
-      because(Situation::Gap, say("prevLogIndex is ", prev, ", and you have no such entry. ", sender_,
-                                  " will try again from an earlier index."));
-    } else {
-      because(Situation::OtherTerm,
-              say("You have an entry ", prev, ", but of term ", node_.term_of(prev).term,
-                  ", and prevLogTerm is ", message_.log_term, ". The logs differ there."));
-    }
+    because(check.taken      ? Situation::Matches
+            : check.holds[0] ? Situation::OtherTerm
+                             : Situation::Gap,
+            in_words(lab::grounds_of(check)));
   }
 
   Index last_new() const { return message_.index + message_.entries.size(); }
@@ -254,22 +223,11 @@ class PromptWriter {
                 std::max(agreed, state_.commit).value(), last.value()});
     const raft::Decision* commit = handling_.by(Rule::Commit);
     if (because_it_is_stale() || commit == nullptr) return;
-    const std::string copies = say(commit->counted.size(), " of ", commit->voters, " servers");
-    const Index n(commit->values[0].number);
-    if (commit->taken) {
-      because(Situation::Commits,
-              say("Entry ", n, " is on ", copies, ", you included, and it is of your term ", state_.term,
-                  ".", n > state_.commit + 1 ? " That commits all before it." : ""));
-    } else if (commit->holds[1]) {
-      because(Situation::OldTerm,
-              say("Entry ", n, " is on ", copies, ", but it is of term ", commit->values[1].number,
-                  ", and you lead term ", state_.term,
-                  ". Counting copies commits only an entry of your own term, as Figure 8 explains."));
-    } else {
-      because(Situation::TooFewCopies,
-              say("No entry after your commitIndex is known to be on a majority. Entry ", n, " is on ",
-                  copies, ", you included, and needs ", commit->voters / 2 + 1, "."));
-    }
+    because(commit->taken      ? Situation::Commits
+            : commit->holds[1] ? Situation::OldTerm
+                               : Situation::TooFewCopies,
+            say("Entry ", commit->values[0].number, " is on ", commit->counted.size(), " of ",
+                commit->voters, " servers, you included. ", in_words(lab::grounds_of(*commit))));
   }
 
   DecisionPoint& point_;
@@ -278,6 +236,7 @@ class PromptWriter {
   const raft::Message& message_;
   raft::HardState state_;
   Role role_;
+  const sim::Names& names_;
   std::string sender_;
 };
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "classroom/quiz/questions_parts.h"
-#include "lab/telling/message_words.h"
+#include "lab/telling/grounds.h"
 
 namespace raftarium::classroom {
 
@@ -49,7 +49,7 @@ std::optional<Question> ask_about_vote(const Asker& asker, VotePair pair, bool h
   if (vote == nullptr && !down) return std::nullopt;
 
   const auto no = [&](raft::Refusal reason) {
-    return "No: " + lab::fill_vote_refusal(lab::words_of_vote_refusal(reason).clause, voter, {});
+    return "No: " + lab::words_of_vote_refusal(reason, voter).clause;
   };
   const std::string newer = no(raft::Refusal::LogBehind);
   const bool leader_blocks = asker.world.config().uses(raft::DialectOption::LeaderBlocksVotes);
@@ -84,9 +84,9 @@ std::optional<Question> ask_about_vote(const Asker& asker, VotePair pair, bool h
                      log_end(asker.world, pair.voter) + ", and its term is " +
                      number(asker.world.member(pair.voter).status().hard_state.term.value()) + ". " +
                      voter +
-                     (down             ? " is down, so it did not reply."
-                      : right == "Yes" ? " voted for it."
-                                       : " refused.");
+                     (down                                   ? " is down, so it did not reply."
+                      : vote->refusal == raft::Refusal::None ? " voted for it."
+                                                             : " refused.");
   question.shows = trial.demonstration();
   question.servers = {pair.candidate, pair.voter};
   return finished(std::move(question), right, {"Yes", newer, down ? silent : loyal, given, late},

@@ -17,7 +17,8 @@ std::vector<AssignedRound> rounds_of(const std::string& task, std::string_view m
   const lab::Chapter& chapter = own ? *own : invent_raft();
   std::vector<AssignedRound> rounds;
   for (const lab::Answer& answer : chapter.answers) {
-    if (place_of_round(chapter, answer).starts_with("Round"))
+    if (answer.run && answer.run->is_finale()) break;  // extra rounds follow it
+    if (answer.run && answer.run->has_choice)
       rounds.push_back({own ? task + '/' + answer.id : answer.id, &answer, own});
   }
   return rounds;

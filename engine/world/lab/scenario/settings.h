@@ -15,6 +15,8 @@
 
 namespace raftarium::lab {
 
+inline constexpr std::string_view kNetworkGroup = "Network";
+
 struct SettingInfo {
   enum class Kind : std::uint8_t {
     Switch,     // "true" or "false"; "on" and "off" are accepted

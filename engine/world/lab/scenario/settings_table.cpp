@@ -61,7 +61,7 @@ constexpr SettingLabels kSettingLabels[] = {
     {"priority", "Priority", "Leadership moves to a voter of higher priority. Set it for single servers.",
      "preferred leader"},
     {"tick", "Tick", "Timers count in steps of this length.", "clock"},
-    {"", "Network", ""},
+    {"", kNetworkGroup.data(), ""},
     {"latency", "Latency", "The mean time that a message takes one way.", "delay rtt round trip ping lag"},
     {"latency_min", "Minimum latency", "Every message takes at least this long.", "minimum delay"},
     {"latency_mean", "Jitter", "The mean of the random time that is added to it.", "random latency delay"},

@@ -5,43 +5,13 @@
 #include <utility>
 
 #include "base/text.h"
-#include "lab/telling/vote_grounds.h"
 #include "sim/placeholders.h"
 
 namespace raftarium::lab {
 namespace {
 
-// The words below have the placeholders of rule_values.cpp.
+// The words below have the placeholders of rule_values.cpp, and two for the decision's grounds: {why} and {tag}.
 constexpr const char* kRejectsHeartbeat = "{n} rejects {p}'s heartbeat.";
-
-struct TakenVote {
-  const char* sentence;
-  const char* tag;
-};
-// REQUIRES: the vote is not free.
-TakenVote words_for_taken_vote(const raft::Decision& vote) {
-  const raft::NodeId voted_for = VoteGrounds(vote).voted_for;
-  if (voted_for == vote.node) return {"It has voted for itself.", "refuses: voted for itself"};
-  if (voted_for != raft::kNone && voted_for != vote.peer)
-    return {"It has already voted for {@0}.", "refuses: voted for {@0}"};
-  return {"It knows a leader of this term.", "refuses: knows a leader"};
-}
-
-std::string reason_of_vote(const raft::Decision& vote) {
-  // In the order of VoteGrounds::Log.
-  static constexpr std::array kLogs{"{p}'s log is empty, and its own is not.",
-                                    "{p}'s log ends in term {1}, and its own in term {2}, which is later.",
-                                    "Both logs end in term {1}, and {p}'s is shorter: {3?4}.",
-                                    "Their logs are equally up to date.",
-                                    "Both logs end in term {1}, and {p}'s is longer: {3?4}.",
-                                    "{p}'s log ends in term {1}, which is later than its own."};
-  const VoteGrounds grounds(vote);
-  const char* logs = kLogs.at(static_cast<std::size_t>(grounds.log()));
-  const bool is_first = vote.rule == raft::Rule::Vote && grounds.voted_for == raft::kNone;
-  if (grounds.is_free) return base::text(vote.taken && is_first ? "Its vote was free. " : "", logs);
-  return base::text(words_for_taken_vote(vote).sentence, grounds.is_up_to_date ? "" : " ",
-                    grounds.is_up_to_date ? "" : logs);
-}
 
 // Of the last entry. It may repeat one that is applied in the same step.
 bool skips_duplicate(const DecidedStep& step, const raft::Decision& apply) {
@@ -126,29 +96,23 @@ void refine_election(const DecidedStep& step, const raft::Decision& decision, De
   switch (decision.rule) {
     case raft::Rule::Vote:
     case raft::Rule::PreVote:
-      one.why = reason_of_vote(decision);
       if (has_skipped_timeout(step)) one.why += " By hand, its silent leader counts as timed out.";
       if (grants_despite_leader(step, decision))
         one.why += " Without CheckQuorum, a working leader is no reason to refuse.";
       if (votes_for_transfer(step, decision))
         one.why += " In a leadership transfer, it votes although it has just heard from its leader.";
-      one.tag = !decision.taken ? (VoteGrounds(decision).is_free       ? "refuses: {p}'s log is behind"
-                                   : decision.rule == raft::Rule::Vote ? "refuses"
-                                                                       : words_for_taken_vote(decision).tag)
-                : decision.rule == raft::Rule::PreVote ? "would vote for {p}"
-                                                       : "votes for {p}";
+      if (decision.taken)
+        one.tag = decision.rule == raft::Rule::PreVote ? "would vote for {p}" : "votes for {p}";
+      // The stage shows who has a real vote.
+      if (!decision.taken && decision.rule == raft::Rule::Vote && !Ballot(decision).is_free)
+        one.tag = "refuses";
       break;
     case raft::Rule::HigherTerm:
-      if (step.has_led())
-        one = {"{n} steps down.", "The message has term {0}, which is higher than its own term {1}."};
+      if (step.has_led()) one.what = "{n} steps down.";
       break;
     case raft::Rule::LeaderStickiness:
-      if (!decision.taken) break;
-      if (step.message != nullptr && step.message->type == raft::MessageType::MsgPreVote)
+      if (decision.taken && step.message != nullptr && step.message->type == raft::MessageType::MsgPreVote)
         one.what = "{n} ignores {p}'s request for a pre-vote.";
-      if (step.has_led()) one.why = "With CheckQuorum, a leader does not let such a request disrupt it.";
-      if (!step.has_led() && !index_in(decision, 0).is_zero())
-        one.why = "It has heard from the leader, {@0}, within the last {t2}.";
       break;
     case raft::Rule::CountVotes:
     case raft::Rule::CountPreVotes:
@@ -157,7 +121,6 @@ void refine_election(const DecidedStep& step, const raft::Decision& decision, De
       if (!decision.taken && step.message != nullptr && raft::is_response(step.message->type)) {
         const char* vote = decision.rule == raft::Rule::CountVotes ? "vote" : "pre-vote";
         one.what = base::text(step.message->reject ? "{n} is refused a " : "{n} gets a ", vote, '.');
-        one.why = base::text("It has no majority: it needs the ", vote, "s of {q} servers.");
         if (step.change && contains(step.change->before.votes_granted, step.peer()))
           one = {base::text("{n} gets the same ", vote, " again."), "Each server counts only once."};
       }
@@ -182,19 +145,12 @@ void refine(const DecidedStep& step, const raft::Decision& decision, DecisionSen
   switch (decision.rule) {
     case raft::Rule::AppendConsistency:
       if (is_heartbeat) one.what = decision.taken ? "{n} accepts {p}'s heartbeat." : kRejectsHeartbeat;
-      one.why = !decision.holds[0] ? "It has no entry at index {0}, where the leader's message continues."
-                : !decision.taken  ? "Its entry {0} must have term {3}, as on {p}, but has term {2}."
-                : index_in(decision, 0).is_zero()
-                    ? "The message starts at index 1, so nothing has to match."
-                    : "Its log matches {p}'s through entry {0}.";
-      if (!decision.taken) one.tag = "rejects";
       if (has_entries_already(step, decision)) one = sentence_of_known_entries(step, decision.node);
       break;
     case raft::Rule::VoteStaleTerm:
     case raft::Rule::AppendStaleTerm:
     case raft::Rule::SnapshotStaleTerm:
     case raft::Rule::PreVoteStaleTerm:
-      if (decision.taken) one.tag = "rejects: old term {0}";
       if (decision.taken && is_heartbeat) one.what = kRejectsHeartbeat;
       break;
     case raft::Rule::ClientWrite:
@@ -219,15 +175,8 @@ void refine(const DecidedStep& step, const raft::Decision& decision, DecisionSen
       if (index_in(decision, 3) <= index_in(decision, 1)) one = {};
       break;
     case raft::Rule::Commit:
-      if (decision.taken && decision.holds[0] && decision.holds[1])
-        one.why = "A majority has stored it, and it is of the current term.";
       if (!decision.holds[0] && !decision.holds[1] && !decision.taken)
         one = {"{n} commits nothing yet.", "No entry of its term {2} has enough copies."};
-      if (!decision.holds[0] && decision.holds[1] && !decision.taken)
-        one = {one.what,
-               "The entry has enough copies, but is of term {1}, and the current term is {2}.",
-               {},
-               "old term: no commit"};
       if (!decision.taken && !decision.holds[0] && decision.holds[1] &&
           is_committed_already(step, decision))
         one = {
@@ -248,13 +197,6 @@ void refine(const DecidedStep& step, const raft::Decision& decision, DecisionSen
                "It repeats a request that was already applied.",
                {},
                "skips the duplicate"};
-      break;
-    case raft::Rule::AbortTransfer:
-      one.tag = "gives up the transfer";
-      if (is_by_hand(step)) one.why = kTransferAbortedByHand;
-      break;
-    case raft::Rule::CheckQuorum:
-      if (!decision.taken && is_by_hand(step)) one.why = kNoQuorumSinceCheck;
       break;
     case raft::Rule::SnapshotCovered:
       one.tag = "keeps its log";
@@ -308,6 +250,16 @@ std::string voters_in_words(const sim::World& world, const raft::ConfState& conf
   return words;
 }
 
+std::vector<Grounds> grounds_in(const DecidedStep& step, const raft::Decision& decision) {
+  std::vector<Grounds> all = grounds_of(decision);
+  for (Grounds& one : all) {
+    if (one.reason == Reason::NoQuorum && is_by_hand(step)) one.reason = Reason::NoQuorumSinceCheck;
+    if (one.reason == Reason::TransferTimedOut && is_by_hand(step))
+      one.reason = Reason::TransferAbortedByHand;
+  }
+  return all;
+}
+
 void add_rule_sentences(const DecidedStep& step, std::vector<WeighedSentence>& all) {
   const sim::WorldConfig& cluster = step.after.config();
   for (const raft::Decision& decision : step.decisions) {
@@ -317,6 +269,9 @@ void add_rule_sentences(const DecidedStep& step, std::vector<WeighedSentence>& a
     const std::size_t tab = std::min(caption.find('\t'), caption.size());
     DecisionSentence one{std::string(caption.substr(0, tab)),
                          std::string(caption.substr(std::min(tab + 1, caption.size())))};
+    const std::vector<Grounds> grounds = grounds_in(step, decision);
+    const std::string tag = grounds.empty() ? "" : words_of(grounds.front(), cluster.names).tag;
+    if (!grounds.empty()) one = {one.what, "{why}", {}, tag.empty() ? "" : "{tag}"};
     refine(step, decision, one);
     if (one.what.empty()) continue;
     // After a mistake, the paper's reason would not be this server's.
@@ -325,9 +280,13 @@ void add_rule_sentences(const DecidedStep& step, std::vector<WeighedSentence>& a
     if (decision.rule != raft::Rule::Apply &&
         (step.has_mistake || cluster.hides_mistakes || is_against_rule)) {
       one.why.clear();
-      if (!decision.taken && !one.tag.empty()) one.tag = "refuses";
+      const bool is_vote = decision.rule == raft::Rule::Vote || decision.rule == raft::Rule::PreVote;
+      if (!decision.taken && (is_vote || !one.tag.empty())) one.tag = "refuses";
     }
-    const auto value = [&](std::string_view key) { return placeholder_value(key, decision, cluster); };
+    const auto value = [&](std::string_view key) {
+      if (key == "why") return sentences_of(grounds, cluster.names);
+      return key == "tag" ? tag : placeholder_value(key, decision, cluster);
+    };
     all.push_back({{sim::fill_placeholders(one.what, value), sim::fill_placeholders(one.why, value),
                     decision.rule, sim::fill_placeholders(one.tag, value)},
                    weight_in_caption(step, decision),
@@ -350,12 +309,6 @@ constexpr std::array<Refusing, 5> kRefusings{{
     {raft::Event::Kind::MessageIgnored, " ignores the message.", "", true},
 }};
 
-std::string reason_of_refusal(raft::Refusal refusal) {
-  if (refusal == raft::Refusal::NoLeader) return "It knows of no leader.";
-  if (refusal == raft::Refusal::ConfChangePending) return "The previous change has not taken effect yet.";
-  return as_sentence(raft::describe(refusal));
-}
-
 // `error` is the storage's message, such as "sync 00000001.wal: Input/output error".
 const char* reason_of_halt(std::string_view error) {
   if (error.starts_with("sync ")) return "An fsync has failed, so it cannot tell what is on its disk.";
@@ -373,7 +326,7 @@ void add_event_sentences(const DecidedStep& step, std::vector<WeighedSentence>& 
     const std::string who = step.after.name(event.node);
     for (const Refusing& row : kRefusings) {
       if (event.kind == Kind::Raft && event.raft.kind == row.kind && (all.empty() || !row.only_if_alone))
-        all.push_back({{who + row.what, reason_of_refusal(event.raft.refusal), {}, row.tag}, kDecisive});
+        all.push_back({{who + row.what, because(event.raft.refusal), {}, row.tag}, kDecisive});
     }
     if (event.kind == Kind::Sent && event.apparent_type() == raft::MessageType::MsgTimeoutNow &&
         step.message != nullptr && step.find(raft::Rule::LeaderRemoved) == nullptr)
@@ -446,12 +399,6 @@ bool is_membership_change(const DecidedStep& step, const raft::Decision& decisio
   if (decision.rule != raft::Rule::ClientWrite && decision.rule != raft::Rule::Commit) return false;
   const auto entry = entry_in(step.after, decision.node, index_in(decision, 0));
   return entry && entry->type != raft::EntryType::Normal;
-}
-
-std::string as_sentence(std::string clause) {
-  if (!clause.empty() && clause.front() >= 'a' && clause.front() <= 'z')
-    clause.front() = static_cast<char>(clause.front() - 'a' + 'A');
-  return clause.ends_with('.') ? clause : clause + '.';
 }
 
 void add_sentences(const DecidedStep& step, std::vector<WeighedSentence>& all) {

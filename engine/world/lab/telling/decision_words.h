@@ -1,12 +1,14 @@
 #pragma once
 // What a server has decided in a step, and why, in short sentences with the values that decided. The stage's captions
-// and the story's lines about deliveries both choose from these. They refine the rulebook's captions.
+// and the story's lines about deliveries both choose from these. What it does comes from the rulebook's
+// captions, and why from grounds.h.
 
 #include <cstddef>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "lab/telling/grounds.h"
 #include "lab/telling/rulebook.h"
 #include "raft/decision.h"
 #include "sim/world.h"
@@ -56,10 +58,6 @@ DecidedStep step_of_delivery(const sim::World& world);
 // Its sentences; none unless the last step was such a delivery.
 std::vector<WeighedSentence> sentences_of_delivery(const sim::World& world);
 
-inline constexpr const char* kTransferAbortedByHand = "It was told to give up.";
-inline constexpr const char* kNoQuorumSinceCheck =
-    "It has not heard from a majority since its last check (CheckQuorum).";
-
 inline raft::Index index_in(const raft::Decision& decision, std::size_t value) {
   return raft::Index(decision.values.at(value).number);
 }
@@ -67,7 +65,5 @@ inline raft::Index index_in(const raft::Decision& decision, std::size_t value) {
 std::optional<raft::Entry> entry_in(const sim::World& world, raft::NodeId server, raft::Index index);
 // Whether the entry that a leader appends by Rule::ClientWrite, or counts by Rule::Commit, is a membership change.
 bool is_membership_change(const DecidedStep& step, const raft::Decision& decision);
-// "the link is cut" becomes "The link is cut."
-std::string as_sentence(std::string clause);
 
 }  // namespace raftarium::lab

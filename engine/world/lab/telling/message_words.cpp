@@ -1,12 +1,10 @@
 #include "lab/telling/message_words.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "base/encoding.h"
 #include "base/text.h"
 #include "kv/command.h"
-#include "sim/placeholders.h"
 
 namespace raftarium::lab {
 
@@ -98,23 +96,6 @@ std::string name_of_entry(const raft::Entry& entry, const sim::WorldConfig& clus
     if (std::string words = kv::describe(*command); words.size() <= kLongest) return words;
   }
   return base::text("entry ", entry.index);
-}
-
-VoteRefusalWords words_of_vote_refusal(raft::Refusal reason) {
-  using enum raft::Refusal;
-  static constexpr std::pair<raft::Refusal, VoteRefusalWords> kAll[] = {
-      {LogBehind, {"no: your log is behind", "{n}'s log is more up to date"}},
-      {VotedForAnother, {"no: already voted", "{n} has already voted in that term"}},
-      {LeaderLease, {"no", "{n} has just heard from a leader"}},
-      {StaleTerm, {"no: term is {t}", "{n}'s term is higher"}}};
-  const auto* const found =
-      std::ranges::find(kAll, reason, &std::pair<raft::Refusal, VoteRefusalWords>::first);
-  return found == std::end(kAll) ? VoteRefusalWords{"", ""} : found->second;
-}
-
-std::string fill_vote_refusal(const char* form, const std::string& voter, raft::Term term) {
-  return sim::fill_placeholders(
-      form, [&](std::string_view name) { return name == "n" ? voter : base::text(term); });
 }
 
 }  // namespace raftarium::lab

@@ -28,13 +28,4 @@ const char* voice_of(const raft::Message& message);
 // "x=8", "no-op", "config", or "entry 5" if its command is too long for a label.
 std::string name_of_entry(const raft::Entry& entry, const sim::WorldConfig& cluster);
 
-// The forms of one reason for which a server refuses its vote. "{n}" stands for the voter, and "{t}" for its term.
-struct VoteRefusalWords {
-  const char* label;   // on its reply
-  const char* clause;  // "{n} has already voted in that term"
-};
-// Both are empty if votes are never refused for this reason.
-VoteRefusalWords words_of_vote_refusal(raft::Refusal reason);
-std::string fill_vote_refusal(const char* form, const std::string& voter, raft::Term term);
-
 }  // namespace raftarium::lab

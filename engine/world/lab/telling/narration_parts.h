@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/strings.h"
+#include "lab/telling/grounds.h"
 #include "lab/telling/narration.h"
 #include "sim/world.h"
 
@@ -79,9 +80,6 @@ std::string about_unsynced_snapshot(const sim::World& world, const Memory& memor
 bool has_just_halted(const sim::World& world, raft::NodeId node);
 // Explains a leadership transfer that no action has asked for. REQUIRES: the event has a transfer_reason.
 std::string why_transfer(const sim::World& world, const sim::Event& event);
-enum class Tense : bool { Present, Past };
-// Explains a refusal in a sentence.
-std::string because(raft::Refusal refusal, Tense tense = Tense::Present);
 
 // Whether the command changes the cluster. Clients' requests do not.
 bool is_turn(const sim::Command& command);

@@ -1,12 +1,9 @@
 // Describes events of a member's core, using what its leader and its voters know at that time.
 
 #include <algorithm>
-#include <array>
-#include <cctype>
 
 #include "base/text.h"
 #include "kv/command.h"
-#include "lab/telling/decision_words.h"
 #include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 #include "sim/quorum.h"
@@ -20,9 +17,8 @@ using RaftKind = raft::Event::Kind;
 
 std::string log_end(raft::EntryId last) { return text("entry ", last.index, " of term ", last.term); }
 
-// "ends at entry 5 of term 2", or "is empty".
-std::string extent_of_log(raft::EntryId last) {
-  return last.index.is_zero() ? "is empty" : "ends at " + log_end(last);
+std::string sentence_of(const sim::World& world, const Grounds& grounds, bool explains = false) {
+  return sentences_of({&grounds, 1}, world.config().names, explains);
 }
 
 std::string past_extent_of_log(raft::EntryId last) {
@@ -214,45 +210,34 @@ bool is_spent(const sim::World& world, const raft::Status& status, const raft::E
 // One vote per term (§5.2): says which member has it.
 std::string refusal_for_another(const sim::World& world, const Memory& memory, const raft::Status& status,
                                 const raft::Event& e) {
+  const auto with = [&](Reason reason, raft::NodeId other) {
+    return sentence_of(world, {reason, e.node, other, {}, {e.term, {}}}, reason != Reason::IsLeader);
+  };
   const raft::NodeId leader = status.soft_state.leader;
-  if (leader == e.node) return text("It is the leader of term ", e.term, " itself.");
-  const bool blocks = world.config().uses(raft::DialectOption::LeaderBlocksVotes);
-  if (leader != raft::kNone && (blocks || status.hard_state.vote == raft::kNone)) {
-    return leads_term(world, leader, e.term) ? text(world.name(leader), " already leads term ", e.term, ".")
-                                             : text("It still believes that ", world.name(leader),
-                                                    " is the leader of term ", e.term, ".");
-  }
   const raft::NodeId vote = status.hard_state.vote;
+  if (leader == e.node) return with(Reason::IsLeader, leader);
+  if (leader != raft::kNone &&
+      (vote == raft::kNone || world.config().uses(raft::DialectOption::LeaderBlocksVotes)))
+    return with(Reason::FollowsLeader, leader);
   if (status.soft_state.role != raft::Role::Candidate && memory.has_kept_vote(e.node, vote, e.term))
-    return text("It still holds its vote for ", vote == e.node ? "itself" : world.name(vote),
-                " from an earlier term.");
+    return with(Reason::VoteKept, vote);
   if (vote == e.node && memory.forced_in(e.node) == e.term)
     return text("It voted for itself in term ", e.term, " when it was forced to start a new cluster.");
-  if (vote == e.node) {
-    return status.soft_state.role == raft::Role::Candidate
-               ? text("It is a candidate in term ", e.term, " too and has voted for itself.")
-               : text("It was a candidate in term ", e.term, " itself and has voted for itself.");
-  }
-  return text("Each server has one vote per term, and in term ", e.term, " it voted for ", world.name(vote),
-              ".");
+  return with(vote == e.node ? Reason::VotedForItself : Reason::VotedForAnother, vote);
 }
 
 // Compares the logs. The candidate's may have changed while its request was in flight.
-std::string refusal_for_log(const sim::World& world, const raft::Event& e, bool is_second_reason) {
-  const std::string who = world.name(e.node);
+std::string refusal_for_log(const sim::World& world, const raft::Event& e) {
   const std::string whom = world.name(e.peer);
   if (e.entry == e.last)  // only with a bug switch
     return text("It considers ", whom,
                 "'s log out of date, although the request shows that it is as up to date as its own.");
-  const bool was_empty = e.entry.index.is_zero();
-  const raft::Status candidate = world.member(e.peer).status();
-  if (candidate.last_index != e.entry.index || (!was_empty && candidate.last_term != e.entry.term)) {
-    return text(whom, "'s log was out of date when it sent the request: it ", past_extent_of_log(e.entry),
-                ", ", who, "'s ends at ", log_end(e.last), ".");
-  }
-  return text(whom, "'s log is ", is_second_reason ? "also " : "", "out of date: it ",
-              extent_of_log(e.entry), ", ", who, was_empty ? "'s ends at " : "'s at ", log_end(e.last),
-              ".");
+  const raft::Status now = world.member(e.peer).status();
+  const bool has_changed =
+      now.last_index != e.entry.index || (!e.entry.index.is_zero() && now.last_term != e.entry.term);
+  return sentence_of(world, compare_logs(e.peer, e.entry, e.last), true) +
+         (has_changed ? text(" That is what the request says, but ", whom, "'s log has changed since.")
+                      : "");
 }
 
 Line refused_vote(const sim::World& world, const Memory& memory, const sim::Event& event) {
@@ -275,37 +260,33 @@ Line refused_vote(const sim::World& world, const Memory& memory, const sim::Even
         what, text("The request is outdated: ", who,
                    status.hard_state.vote == e.peer ? " has already voted for " : " already follows ", whom,
                    " in that term.")};
+  const auto with = [&](Reason reason, raft::NodeId other = {}) {
+    return Told{what, sentence_of(world, {reason, e.node, other, {e.seen_term, {}}, {e.term, {}}})};
+  };
   switch (e.refusal) {
     case raft::Refusal::LogBehind: {
       const bool decided = !pre && same_state && is_spent(world, status, e);
-      const std::string logs = refusal_for_log(world, e, decided) +
-                               about_compacted_end(world, e.peer, e.entry) +
+      const std::string logs = refusal_for_log(world, e) + about_compacted_end(world, e.peer, e.entry) +
                                about_compacted_end(world, e.node, e.last);
       return Told{what, decided ? text(refusal_for_another(world, memory, status, e), " ", logs) : logs};
     }
     case raft::Refusal::VotedForAnother:
       if (!same_state && world.config().bugs.contains(raft::Bug::VoteKept))
         return Told{what, text("It believes that it has no vote left in term ", e.term, ".")};
-      return Told{what, same_state ? refusal_for_another(world, memory, status, e)
-                                   : text("It has already voted in term ", e.term,
-                                          ", or knows that term's leader.")};
+      return same_state ? Told{what, refusal_for_another(world, memory, status, e)}
+                        : with(Reason::VoteSpent);
     case raft::Refusal::LeaderLease:
-      if (leads_term(world, e.node, e.term))
-        return Told{what, text("It is the leader of term ", e.term, " itself.")};
+      if (leads_term(world, e.node, e.term)) return with(Reason::IsLeader);
       if (Around(world, event).steps_down_later(e.term) || memory.has_led_to_the_end(e.node, e.term))
         return Told{what, text("It was still the leader of term ", e.term, " at the time.")};
       if (!same_state)
         return Told{
             what,
             "It ignores such requests for an election timeout after it starts or hears from a leader."};
-      if (status.soft_state.leader == raft::kNone)
-        return Told{
-            what,
-            "It has just started or changed its term, and waits in case a leader's lease still relies on it."};
-      return Told{what, text("It still follows ", world.name(status.soft_state.leader),
-                             ": its election timer has not expired.")};
+      return with(status.soft_state.leader == raft::kNone ? Reason::MayHaveLeader : Reason::HeardFromLeader,
+                  status.soft_state.leader);
     case raft::Refusal::StaleTerm:
-      return Told{what, text("It is already in term ", e.term, ".")};
+      return with(Reason::StaleRequest);
     default:
       return Told{what, because(e.refusal)};
   }
@@ -520,8 +501,9 @@ std::string why_not_handed_over(const sim::World& world, const Around& around) {
   if (after != nullptr && after->kind == RaftKind::TransferStarted)
     return text("It transfers leadership to ", world.name(after->peer), " instead.");
   if (around.anywhere(RaftKind::ConfigurationChanged)) return "That server is no longer a voter.";
-  if (around.follows(sim::Command::Kind::AbortTransfer)) return kTransferAbortedByHand;
-  return "The transfer did not complete within an election timeout.";
+  return sentence_of(world,
+                     {around.follows(sim::Command::Kind::AbortTransfer) ? Reason::TransferAbortedByHand
+                                                                        : Reason::TransferTimedOut});
 }
 
 // A leader that its own change has left without a vote stays until its successors know it (see raft::Config).
@@ -557,7 +539,7 @@ Line about_higher_term(const sim::World& world, const Around& around, const raft
   if (e.was_leader) {
     return Told{
         text(who, " steps down: a message from ", world.name(e.peer), " has term ", e.seen_term, "."),
-        text("A leader of term ", e.term, " becomes a follower when it sees a higher term (§5.1).")};
+        words_of(Grounds{Reason::HigherTerm}, world.config().names).explanation};
   }
   // A changed rule may also take a grant, or an equal term, for a higher term.
   const bool is_rejected =
@@ -571,10 +553,11 @@ Line about_higher_term(const sim::World& world, const Around& around, const raft
 
 Told about_lost_quorum(const sim::World& world, const sim::Event& event) {
   const raft::Event& e = event.raft;
-  const char* why =
-      Around(world, event).follows(sim::Command::Kind::CheckQuorum) ? kNoQuorumSinceCheck
+  const std::string why =
+      Around(world, event).follows(sim::Command::Kind::CheckQuorum)
+          ? sentence_of(world, {Reason::NoQuorumSinceCheck})
       : world.config().of(e.node).check_quorum
-          ? "It has not heard from a majority for an election timeout (CheckQuorum)."
+          ? sentence_of(world, {Reason::NoQuorum})
           : "It is no longer a voter, and has not heard from a majority for an election timeout.";
   return {text(world.name(e.node), " steps down as leader of term ", e.term, "."), why};
 }
@@ -605,34 +588,6 @@ Told about_snapshot_sent(const sim::World& world, raft::NodeId leader, raft::Nod
       why_snapshot(world,
                    {.node = leader, .term = world.member(leader).status().hard_state.term, .peer = peer}) +
           about_other_transfer(world, leader, peer)};
-}
-
-std::string because(raft::Refusal refusal, Tense tense) {
-  struct Reason {
-    raft::Refusal refusal;
-    const char* present;
-    const char* past;
-  };
-  // The core words the first three as facts, but they are only its own view. Its wording of the others is part of old
-  // digests.
-  static constexpr std::array<Reason, 5> kReasons{
-      {{raft::Refusal::NoLeader, "It knows of no leader.",
-        "It knew of no leader when the request arrived."},
-       {raft::Refusal::NotLeader, "It takes another server for the leader.",
-        "It took another server for the leader when the request arrived."},
-       {raft::Refusal::NotMember, "It is not in the configuration that it knows.",
-        "It was not in the configuration that it knew."},
-       {raft::Refusal::LeaderTransferring, "A leadership transfer is in progress.",
-        "A leadership transfer was in progress."},
-       {raft::Refusal::UncommittedLimit,
-        "The request would exceed its limit on the size of uncommitted entries.",
-        "The request would have exceeded its limit on the size of uncommitted entries."}}};
-  for (const Reason& reason : kReasons) {
-    if (reason.refusal == refusal) return tense == Tense::Past ? reason.past : reason.present;
-  }
-  std::string why = raft::describe(refusal);
-  why.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(why.front())));
-  return why + ".";
 }
 
 Line about_raft(const sim::World& world, const Memory& memory, const sim::Event& event) {

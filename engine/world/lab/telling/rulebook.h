@@ -43,7 +43,8 @@ struct RuleText {
   const char* lines;
   const char* taken;
   const char* not_taken;
-  // The same two as a caption: what the server does, and after a tab why. Empty if that is not worth a sentence.
+  // The same two as a caption: what the server does, and after a tab why, unless grounds.h has that. Empty if
+  // the decision is not worth a sentence.
   const char* taken_caption;
   const char* not_taken_caption;
   RuleWeight if_taken;
