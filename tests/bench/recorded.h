@@ -39,7 +39,7 @@ inline const std::map<std::string_view, double> kRecorded = {
     {"stability, default cluster, against its events in an idle world", 1 / 1.7},
     {"stability, default cluster, against WebAssembly", 1.9},
     // viz
-    {"moves by hand: a move after 10,000, against 100", 39},
+    {"moves by hand: a move after 10,000, against 100", 7.8},
     {"a move on the open board after 1,600 moves, against one after 40", 1 / 8.0},
     {"a changed setting at 10 s, split_brain, against playing without a screen", 1 / 2.0},
     {"a changed setting at 10 s, nemesis, against playing without a screen", 1 / 1.6},

@@ -347,9 +347,15 @@ void measure_long_document(bench::Report& report) {
               static_cast<double>(bytes) / 1024 / kBranches});
 }
 
-// The processor time of one more move, and of a frame, after this many moves. The list of moves is open.
-std::pair<double, double> cost_after_moves(std::size_t moves) {
-  constexpr int kRepeats = 8;
+struct MoveCosts {
+  double first_ms = 0;  // of the first move in a run that was opened, which measures the size of its file
+  double move_ms = 0;
+  double frame_ms = 0;
+};
+
+// Processor times after about this many moves. The list of moves is open.
+MoveCosts cost_after_moves(std::size_t moves) {
+  constexpr int kRepeats = 16;
   const Context context;
   viz::App app(host_with_all_controls());
   lab::Timeline run(classroom::built_in_scenario("first_election").value());
@@ -365,10 +371,11 @@ std::pair<double, double> cost_after_moves(std::size_t moves) {
   app.workbench().put({std::move(run), "moves"});
   app.set_playing(false);
   for (int i = 0; i < 3; ++i) draw(app);
+  const double first_ms = gesture_ms(app, [&] { app.act(heartbeat); });
   double move_ms = 0;
   for (int i = 0; i < kRepeats; ++i) move_ms += gesture_ms(app, [&] { app.act(heartbeat); });
-  CHECK(app.workbench().timeline().journal().size() == moves - kRepeats, app.notice());
-  return {move_ms / kRepeats, ms_of([&] { for (int i = 0; i < 100; ++i) draw(app); }) / 100};
+  CHECK(app.workbench().timeline().journal().size() == moves - kRepeats + 1, app.notice());
+  return {first_ms, move_ms / kRepeats, ms_of([&] { for (int i = 0; i < 100; ++i) draw(app); }) / 100};
 }
 
 void measure_moves(bench::Report& report) {
@@ -376,10 +383,11 @@ void measure_moves(bench::Report& report) {
   if (!report.wants(what)) return;
   const auto few = cost_after_moves(100);
   const auto many = cost_after_moves(10'000);
-  report.add({what + "a move after 100", "ms", bench::at_most(100), few.first});
-  report.add({what + "a move after 10,000", "ms", bench::at_most(100), many.first});
-  report.add({what + "a move after 10,000, against 100", "times", bench::at_most(2), many.first / few.first});
-  report.add({what + "a frame after 10,000, against 100", "times", bench::at_most(2), many.second / few.second});
+  report.add({what + "a move after 100", "ms", bench::at_most(100), few.move_ms});
+  report.add({what + "the first move after opening 10,000", "ms", bench::at_most(100), many.first_ms});
+  report.add({what + "a move after 10,000", "ms", bench::at_most(100), many.move_ms});
+  report.add({what + "a move after 10,000, against 100", "times", bench::at_most(2), many.move_ms / few.move_ms});
+  report.add({what + "a frame after 10,000, against 100", "times", bench::at_most(2), many.frame_ms / few.frame_ms});
 }
 
 void measure_board(bench::Report& report) {

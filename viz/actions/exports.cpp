@@ -47,7 +47,7 @@ std::string whole_branch(const lab::Timeline& timeline) {
       ahead.seek(*position);
   };
   for (const lab::MoveList::Note& note : moves->notes) {
-    if (moves->scenario->moments[note.moment].name.empty()) go_on_to(note.position);
+    if (moves->scenario->moments[note.moment].is_note()) go_on_to(note.position);
   }
   return lab::to_json(ahead.recording(false), false);
 }

@@ -67,8 +67,7 @@ std::optional<ReplayedMove> next_replayed_move(const lab::Timeline& timeline, st
 }
 
 bool is_at_move(const lab::Timeline& timeline) {
-  return std::ranges::binary_search(timeline.moves()->columns, timeline.now_us(), {},
-                                    &lab::MoveList::Column::time_us);
+  return timeline.moves()->has_column_at(timeline.now_us());
 }
 
 void seek_start_of_replay(lab::Timeline& timeline, std::int64_t from_us, const lab::Position& end) {

@@ -320,7 +320,7 @@ void Figure::play_on(double real_s) {
     const lab::Instant before = timeline_->instant();
     playback_.play_moves(*timeline_, to_us, run_to);
     const auto moment = timeline_->moment_since(before);
-    if (moment && (is_replay_ || timeline_->scenario().moments[moment->number].name.empty())) {
+    if (moment && (is_replay_ || timeline_->scenario().moments[moment->number].is_note())) {
       timeline_->seek_moment(*moment);
       playback_.pause();
     }

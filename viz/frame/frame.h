@@ -304,12 +304,12 @@ struct Frame {
   std::string next;                    // what the timers will trigger next, in words; may be empty
   std::optional<lab::Upcoming> ahead;  // the next event, if requested
   std::vector<lab::Mark> marks;
-  std::vector<lab::LeaderTerm> leaders;                         // as far as the branch has been simulated
-  std::shared_ptr<const std::vector<lab::ActionMark>> actions;  // past and future; may be null
-  std::shared_ptr<const lab::MoveList> moves;                   // the same as a list; null if those are
-  lab::Records<lab::StoryLine> whole_story;                     // past and future, if requested
-  bool is_replay = false;                                       // somebody else has made the moves
-  bool editable = false;                                        // the user may change the actions
+  std::vector<lab::LeaderTerm> leaders;             // as far as the branch has been simulated
+  std::shared_ptr<const lab::ActionMarks> actions;  // past and future; may be null
+  std::shared_ptr<const lab::MoveList> moves;       // the same as a list; null if those are
+  lab::Records<lab::StoryLine> whole_story;         // past and future, if requested
+  bool is_replay = false;                           // somebody else has made the moves
+  bool editable = false;                            // the user may change the actions
   std::vector<lab::BranchView> branches;
   lab::BranchId branch = 0;
   std::optional<DiskView> disk;  // of the member that was requested

@@ -105,10 +105,8 @@ base::Result<std::pair<lab::Position, lab::Position>> CaptureRenderer::range_of(
                      *moves->after_move(static_cast<int>(to)));
   }
   lab::Position from{capture.from_us};
-  const auto column =
-      std::ranges::lower_bound(moves->columns, from.time_us, {}, &lab::MoveList::Column::time_us);
-  if (column != moves->columns.end() && column->time_us == from.time_us)
-    from = moves->before(moves->moves[column->move].first);
+  if (moves->has_column_at(from.time_us))
+    from = moves->before(moves->moves[moves->columns[moves->columns_before(from.time_us)].move].first);
   if (moves->start && moves->start->position->time_us == from.time_us) from = *moves->start->position;
   return std::pair(from, position_at(capture, capture.to_us));
 }
@@ -118,7 +116,7 @@ std::string CaptureRenderer::note_here(const CaptureOptions& capture) const {
   const lab::MoveList::Note* note = moves->note_at(timeline_.position());
   if (note == nullptr) return "";
   const lab::NamedMoment& moment = moves->scenario->moments[note->moment];
-  return moment.name.empty() || LinkParts{capture.view, {}}.has("replay") ? moment.say : "";
+  return moment.is_note() || LinkParts{capture.view, {}}.has("replay") ? moment.say : "";
 }
 
 base::Status CaptureRenderer::plan(CaptureOptions& capture) {
@@ -161,7 +159,7 @@ base::Status CaptureRenderer::plan(CaptureOptions& capture) {
                                           : std::llround(step_s * capture.speed * 1e6);
       std::int64_t until_us = std::min(to.time_us, now.position.time_us + forward_us);
       for (const lab::MoveList::Note& note : timeline_.moves()->notes) {
-        const bool is_note = timeline_.scenario().moments[note.moment].name.empty();
+        const bool is_note = timeline_.scenario().moments[note.moment].is_note();
         if (is_note && note.position && note.position->time_us > now.position.time_us)
           until_us = std::min(until_us, note.position->time_us);
       }
@@ -209,7 +207,7 @@ void CaptureRenderer::draw_title_and_note(Ui& ui, Rect& area) const {
   const std::string note = note_here(capture_);
   float height = wrapped_height(pen, width, note);
   for (const lab::NamedMoment& moment : scenario.moments) {
-    if (capture_.plays() && (is_replay || moment.name.empty()))
+    if (capture_.plays() && (is_replay || moment.is_note()))
       height = std::max(height, wrapped_height(pen, width, moment.say));
   }
   Rect band = area.cut_top(std::min(area.h / 3, 32 + (height > 0 ? height + 18 : 0)));

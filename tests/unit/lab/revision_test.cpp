@@ -1,5 +1,6 @@
 // Branches of a timeline that play a changed scenario.
 
+#include <algorithm>
 #include <array>
 
 #include "base/prng.h"
@@ -96,13 +97,13 @@ TEST_CASE("a script has the actions by hand, and marks tell what became of them"
   EXPECT_FALSE(script.actions[3].step.has_value());
 
   t.revise(changed_by(script, "members=2"), "two");
-  EXPECT(t.action_marks()->at(3).state == ActionMark::State::Planned);
+  EXPECT((*t.action_marks())[3].state == ActionMark::State::Planned);
   t.seek_time(1'000'000);
   const auto marks = t.action_marks();
-  EXPECT(marks->at(2).state == ActionMark::State::Failed);
-  EXPECT(marks->at(2).why.contains("S3"));
-  EXPECT(marks->at(3).state == ActionMark::State::Done);
-  EXPECT(marks->at(3).node == raft::NodeId(1));
+  EXPECT((*marks)[2].state == ActionMark::State::Failed);
+  EXPECT((*marks)[2].why.contains("S3"));
+  EXPECT((*marks)[3].state == ActionMark::State::Done);
+  EXPECT((*marks)[3].node == raft::NodeId(1));
 }
 
 TEST_CASE("cursors share their branches, but not their position") {
@@ -197,6 +198,34 @@ TEST_CASE("random settings at random moments always give the digest of the saved
   }
   EXPECT(revisions > 30);
   EXPECT(actions > 30);
+}
+
+TEST_CASE("the marks that grow with each action are those of a timeline that plays all actions at once") {
+  using Act = sim::Command::Kind;
+  std::size_t extensions = 0;
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    base::Prng prng(seed);
+    Timeline t(three_with_a_write());
+    std::shared_ptr<const MoveList> earlier = t.moves();
+    for (int move = 0; move < 80; ++move) {
+      if (prng.below(6) == 0) t.run_until(t.now_us() + static_cast<sim::TimeUs>(prng.below(4)) * 100'000);
+      if (prng.below(30) == 0) t.step_back();
+      const auto& flights = t.world().flights();
+      sim::Command next{.kind = prng.below(2) == 0 ? Act::Timeout : Act::Heartbeat,
+                        .node = raft::NodeId(1 + prng.below(3))};
+      if (!flights.empty() && prng.below(4) > 0)
+        next = {.kind = Act::Deliver, .message = flights.begin()->first, .at_once = prng.below(4) > 0};
+      if (!t.act(next)) continue;
+      extensions += t.moves()->extends(*earlier) ? 1U : 0U;
+      earlier = t.moves();
+    }
+    const Timeline at_once = stored_and_restored(t);
+    EXPECT(to_json(at_once.script(), false) == to_json(t.script(), false));
+    EXPECT(at_once.moves()->order == t.moves()->order);
+    EXPECT(std::ranges::equal(*at_once.action_marks(), *t.action_marks(), {}, &ActionMark::event,
+                              &ActionMark::event));
+  }
+  EXPECT(extensions > 200);
 }
 
 }  // namespace

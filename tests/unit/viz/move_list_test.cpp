@@ -253,6 +253,29 @@ TEST_SUITE("list of moves") {
     teacher.expect_replay();
   }
 
+  TEST_CASE("the rows that grow with each move are those of a list that is made at once") {
+    Annotator teacher("paper");
+    teacher.at_server(0, "propose");
+    teacher.note("The write waits.");
+    teacher.at_client_message("request", 0, "deliver");
+    teacher.deliver(0, 1);
+    teacher.note("One follower has it.");
+    teacher.push("deliver_round");
+    teacher.at_server(1, "timeout");
+    const auto rows = [&] {
+      std::string all;
+      for (int number = 1; number <= 5; ++number)
+        all += base::text(teacher.row(number), ' ',
+                          static_cast<int>(teacher.region(base::text("moves.move.", number)).y), '\n');
+      return all;
+    };
+    const std::string grown = rows();
+    teacher.timeline().set_notes(teacher.timeline().scenario().moments, std::nullopt);
+    teacher.app().workbench().source().invalidate();
+    teacher.draw(3);
+    EXPECT(rows() == grown);
+  }
+
   TEST_CASE("a write that is inserted or deleted leaves the later requests their messages") {
     Annotator teacher("paper");
     teacher.write_at(0);

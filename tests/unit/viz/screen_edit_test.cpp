@@ -64,7 +64,7 @@ struct Editing : EditorHost, Screen {
     app().ui().write("form." + field, words);
     draw(3);
   }
-  const lab::ActionMark& action(std::size_t index) const { return frame().actions->at(index); }
+  const lab::ActionMark& action(std::size_t index) const { return (*frame().actions)[index]; }
   std::string label(std::size_t index) const { return kept(action_label(action(index), frame().names)); }
   lab::Scenario saved() {
     command("save scenario file", "edit.save");

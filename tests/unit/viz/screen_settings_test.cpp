@@ -231,7 +231,7 @@ TEST_SUITE("settings") {
     lab.draw(3);
     const lab::ActionMark& heal = lab.frame().actions->back();
     EXPECT(heal.state == lab::ActionMark::State::Done);
-    EXPECT(heal.time_us > lab.frame().actions->at(2).time_us);
+    EXPECT(heal.time_us > (*lab.frame().actions)[2].time_us);
     EXPECT(lab.frame().islands.size() == 1);
   }
 

@@ -13,9 +13,8 @@ namespace {
 
 // A run that was edited or read from a file has its moves in its script.
 bool is_by_hand(const lab::MoveList& moves, std::size_t action) {
-  const auto is_move = [](const lab::ActionMark& mark) { return sim::is_move(mark.action.command); };
-  return moves.action(action).is_recorded || (moves.column_at(moves.action(action).event) != nullptr &&
-                                              std::ranges::any_of(*moves.marks, is_move));
+  return moves.action(action).is_recorded ||
+         (moves.has_moves && moves.column_at(moves.action(action).event) != nullptr);
 }
 
 // "Write x=1, crash S2, drop message …"

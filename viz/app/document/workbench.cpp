@@ -20,9 +20,14 @@
 namespace raftarium::viz {
 namespace {
 
-// The limit of a saved file that these runs exceed, or an empty text.
-std::string exceeded_limit(const lab::Timeline& runs) {
-  constexpr std::size_t kRoomForNotes = 32U << 10U;
+std::size_t saved_bytes_of(const lab::Timeline& runs) {
+  return to_json(lab::KeptSession{"runs", false, false, runs.root_scenario(), runs.kept(), {}}).size();
+}
+
+// The limit of a saved file that these runs exceed, or an empty text. `bytes`: at least the size of that file. It is
+// measured only if it is unknown or too large.
+std::string exceeded_limit(const lab::Timeline& runs, std::optional<std::size_t>& bytes) {
+  constexpr std::size_t kMaxBytes = json::kMaxJsonBytes - (32U << 10U);  // with room for notes
   if (runs.branches().size() > lab::kMaxKeptBranches)
     return base::grouped(lab::kMaxKeptBranches) + " branches. Delete a branch";
   const auto is_scripted = [](const lab::Action& action) { return !action.step; };
@@ -30,10 +35,8 @@ std::string exceeded_limit(const lab::Timeline& runs) {
   const auto scripted = static_cast<std::size_t>(std::ranges::count_if(actions, is_scripted));
   if (scripted + runs.journal().size() > lab::kMaxActions)
     return base::grouped(lab::kMaxActions) + " actions in a branch. Go back to an earlier moment";
-  const lab::KeptSession session{"runs", false, false, runs.root_scenario(), runs.kept(), {}};
-  return to_json(session).size() + kRoomForNotes > json::kMaxJsonBytes
-             ? "1 MiB. Delete a branch or an action"
-             : "";
+  if (!bytes || *bytes > kMaxBytes) bytes = saved_bytes_of(runs);
+  return *bytes > kMaxBytes ? "1 MiB. Delete a branch or an action" : "";
 }
 
 }  // namespace
@@ -159,6 +162,7 @@ void Workbench::revert(const Document& document, lab::Timeline runs) {
 void Workbench::edit(const std::function<void()>& change, const std::string& setting, bool continues) {
   if (!has_cluster()) return change();
   Document before = document();
+  const std::size_t acts_before = timeline().journal().size();
   change();
   // Opening another cluster is a step too, which SessionManager records.
   if (!has_cluster() || serial_ != before.serial) return;
@@ -166,7 +170,18 @@ void Workbench::edit(const std::function<void()>& change, const std::string& set
   const Document after = document();
   const bool has_grown = after.runs.actions() > before.runs.actions() ||
                          after.runs.branches.size() > before.runs.branches.size();
-  if (const std::string limit = has_grown ? exceeded_limit(timeline()) : ""; !limit.empty()) {
+  std::optional<std::size_t> bytes;
+  const lab::Journal& journal = timeline().journal();
+  const bool has_only_acted =
+      after.runs.branch == before.runs.branch && journal.size() > acts_before &&
+      after.runs.actions() - before.runs.actions() == journal.size() - acts_before &&
+      after.runs.branches.size() == before.runs.branches.size() &&
+      &after.runs.scenario() == &before.runs.scenario();
+  if (has_only_acted && saved_size_ && saved_size_->runs.has_same_branches(before.runs)) {
+    const lab::Journal added(journal.begin() + static_cast<std::ptrdiff_t>(acts_before), journal.end());
+    bytes = saved_size_->bytes + lab::bytes_in_json(timeline().scenario(), added);
+  }
+  if (const std::string limit = has_grown ? exceeded_limit(timeline(), bytes) : ""; !limit.empty()) {
     lab::Timeline runs = timeline().copy();
     runs.revert(before.runs).finish();
     revert(before, std::move(runs));
@@ -174,6 +189,7 @@ void Workbench::edit(const std::function<void()>& change, const std::string& set
         "That was not done, because a run can be saved only up to " + limit + ", or start a new run.",
         true);
   }
+  if (bytes) saved_size_ = {after.runs, *bytes};
   if (after.runs.branch != before.runs.branch) note_change();
   if (!after.has_same_content(before)) {
     history_.record({std::move(before), setting, is_led()}, continues || !setting.empty());

@@ -186,6 +186,12 @@ class Workbench {
   std::uint64_t serial_ = 0;
   std::uint64_t serials_ = 0;  // the highest so far
   std::uint64_t revision_ = 0;
+  // At least the size of the file with these runs, so that one more action need not write it all.
+  struct SavedSize {
+    lab::TimelineState runs;
+    std::size_t bytes = 0;
+  };
+  std::optional<SavedSize> saved_size_;
   bool is_edited_ = false;
   RunPreview preview_;
   bool shows_preview_ = false;

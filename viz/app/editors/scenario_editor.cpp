@@ -244,9 +244,7 @@ void ScenarioEditor::revise(lab::Scenario script, const std::string& verb, std::
       static_cast<std::size_t>(std::ranges::find(before->order, index) - before->order.begin());
   const bool is_deleted = script.actions.size() < before->marks->size();
   const bool is_moved = !is_deleted && script.actions[index].at_us != mark.action.at_us;
-  const bool is_by_hand =
-      !is_moved && mark.time_us &&
-      std::ranges::binary_search(before->columns, *mark.time_us, {}, &lab::MoveList::Column::time_us);
+  const bool is_by_hand = !is_moved && mark.time_us && before->has_column_at(*mark.time_us);
   std::string label =
       is_by_hand ? before->label_of({action, 1}) : kept(action_label(mark, script.cluster.names));
   const std::size_t more = before->marks->size() - script.actions.size() - (is_deleted ? 1 : 0);

@@ -41,7 +41,7 @@ std::vector<MoveOffer> offers_for_note(const lab::MoveList& list, std::size_t mo
   const std::optional<lab::Position>& position =
       std::ranges::find(list.notes, moment, &lab::MoveList::Note::moment)->position;
   const bool is_in_place =
-      position && list.scenario->moments[moment].name.empty() && list.note_at(*position)->moment == moment;
+      position && list.scenario->moments[moment].is_note() && list.note_at(*position)->moment == moment;
   return {{"change", is_in_place ? "Edit" : "Edit …",
            is_in_place ? std::vector<Steering>{cmd::Seek{*position}, cmd::AddNote{}}
                        : std::vector<Steering>{cmd::EditMoment{moment}}},

@@ -27,13 +27,19 @@ class MoveRowList {
   MoveRowList(const Frame& frame, const MovesView& view)
       : frame_(frame), list_(*frame.moves), view_(view) {}
 
-  std::vector<MoveRow> make(std::int64_t end_us) {
-    if (list_.start) {
+  std::vector<MoveRow> make(std::int64_t end_us, std::vector<MoveRow> first) {
+    rows_ = std::move(first);
+    const std::size_t known = rows_.empty() ? 0 : rows_.back().index + 1;
+    if (known > 0) {
+      reached_ = *rows_.back().position;
+      while (note_ < list_.notes.size() && list_.notes[note_].after <= list_.moves[known - 1].first)
+        ++note_;
+    } else if (list_.start) {
       rows_.push_back({MoveRow::Kind::Setup, 0, list_.start->position, reached_});
       rows_.back().is_unfolded = view_.unfolded.contains(fold_key(rows_.back()));
       is_hidden_ = !rows_.back().is_unfolded;
     }
-    for (std::size_t index = 0; index < list_.moves.size(); ++index) {
+    for (std::size_t index = known; index < list_.moves.size(); ++index) {
       add_notes(list_.moves[index].first);
       add_move(index);
     }
@@ -109,8 +115,9 @@ class MoveRowList {
 
 }  // namespace
 
-std::vector<MoveRow> rows_of_moves(const Frame& frame, const MovesView& view, std::int64_t end_us) {
-  return MoveRowList(frame, view).make(end_us);
+std::vector<MoveRow> rows_of_moves(const Frame& frame, const MovesView& view, std::int64_t end_us,
+                                   std::vector<MoveRow> first) {
+  return MoveRowList(frame, view).make(end_us, std::move(first));
 }
 
 std::int64_t fold_key(const MoveRow& row) {

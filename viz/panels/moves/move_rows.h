@@ -31,8 +31,10 @@ struct MoveRow {
   bool is_unfolded = false;
 };
 
-// `end_us`: how far the branch has been simulated. REQUIRES: the frame has moves.
-std::vector<MoveRow> rows_of_moves(const Frame& frame, const MovesView& view, std::int64_t end_us);
+// `end_us`: how far the branch has been simulated. `first`: none, or the first rows up to that of a folded
+// move with a position. REQUIRES: the frame has moves.
+std::vector<MoveRow> rows_of_moves(const Frame& frame, const MovesView& view, std::int64_t end_us,
+                                   std::vector<MoveRow> first = {});
 // What MovesView::unfolded has for the row.
 std::int64_t fold_key(const MoveRow& row);
 // The line that matters most between two positions; empty if none does.

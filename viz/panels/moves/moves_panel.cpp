@@ -26,8 +26,8 @@ bool is_note(const MoveRow& row) { return row.kind == RowKind::Note || row.kind 
 
 Words text_of_note(const lab::MoveList& list, const MoveRow& row) {
   const lab::NamedMoment& moment = list.scenario->moments[list.notes[row.index].moment];
-  return moment.name.empty() || moment.name == moment.say ? Words(moment.say)
-                                                          : Words(moment.name) + ". " + moment.say;
+  return moment.is_note() || moment.name == moment.say ? Words(moment.say)
+                                                       : Words(moment.name) + ". " + moment.say;
 }
 
 // The move of a row of the kinds Move and Action.
@@ -99,11 +99,24 @@ struct PlacedMoveRows {
     const bool has_story = !frame.whole_story.empty();  // not yet in the picture in which the list opens
     const auto now = std::tie(frame.moves, view.unfolded, view.writes, view.note, end_us, width, has_story);
     if (source == now) return;
+    const auto earlier = std::exchange(std::get<0>(source), frame.moves);
+    std::get<4>(source) = end_us;
+    // One more move changes only the last rows.
+    const bool has_grown = source == now && view.writes == MovesView::Writes::Nothing &&
+                           earlier != nullptr && frame.moves->extends(*earlier);
+    const auto is_settled = [&](const MoveRow& row) {
+      return row.kind == RowKind::Move && !row.is_unfolded && row.position &&
+             row.index + 1 < earlier->moves.size();
+    };
+    rows.erase(has_grown ? std::find_if(rows.rbegin(), rows.rend(), is_settled).base() : rows.begin(),
+               rows.end());
+    texts.resize(rows.size());
+    ends.resize(rows.size());
     source = now;
-    rows = rows_of_moves(frame, view, end_us);
-    texts.assign(rows.size(), std::nullopt);
-    ends.clear();
-    for (const MoveRow& row : rows) ends.push_back(start(ends.size()) + height_of(room, row, width));
+    rows = rows_of_moves(frame, view, end_us, std::move(rows));
+    texts.resize(rows.size());
+    while (ends.size() < rows.size())
+      ends.push_back(start(ends.size()) + height_of(room, rows[ends.size()], width));
   }
 
   // REQUIRES: `row` is in `rows`, and is a stretch, a move or an action.

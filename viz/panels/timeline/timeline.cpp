@@ -25,7 +25,7 @@ Steering seek_to(const Frame& frame, const TimeScale& scale, const TimeHorizon& 
 
 void draw_note_marks(const Frame& frame, const TimeScale& scale, Ui& ui, float y) {
   for (const lab::MoveList::Note& note : frame.moves->notes) {
-    if (!note.position || !frame.moves->scenario->moments[note.moment].name.empty()) continue;
+    if (!note.position || !frame.moves->scenario->moments[note.moment].is_note()) continue;
     const float x = scale.playhead(note.position->time_us, note.position->event);
     fill(ui.list(), {x + 3, y - 4, 7, 7}, ink(ui.theme().text), 2);
   }

@@ -53,7 +53,7 @@ Pen tick_pen(const Ui& ui, Rgb color) { return ui.medium(ui.narrow() ? 10.0F : t
 // Kept between pictures.
 struct PlacedTicks {
   struct Source {
-    std::shared_ptr<const std::vector<lab::ActionMark>> actions;
+    std::shared_ptr<const lab::ActionMarks> actions;
     TimeScale scale;
     lab::BranchId branch = 0;
     std::optional<std::uint64_t> horizon;  // event; nullopt: the future is shown

@@ -112,10 +112,7 @@ void draw_axis(const Diagram& d, Ui& ui) {
   for (std::int64_t at = (d.position(d.plot.x).time_us + step - 1) / step * step; at <= last_us;
        at += step) {
     write_moves_until(at);
-    const auto columns = d.moves == nullptr ? 0
-                                            : std::ranges::lower_bound(d.moves->columns, at, {},
-                                                                       &lab::MoveList::Column::time_us) -
-                                                  d.moves->columns.begin();
+    const std::size_t columns = d.moves == nullptr ? 0 : d.moves->columns_before(at);
     const float x = d.x(at, 0) + d.column_width() * static_cast<float>(columns);
     if (x < d.plot.x) continue;
     line(ui.list(), {x, d.plot.y}, {x, d.plot.bottom()}, ink(theme.line, 0.6F));

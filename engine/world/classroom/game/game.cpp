@@ -109,7 +109,7 @@ std::optional<lab::Scenario> with_choice_enforced(const lab::Timeline& timeline,
   };
   // The journal's actions come last among the marks, which name their messages in another way.
   const lab::Journal& journal = timeline.journal();
-  const std::vector<lab::ActionMark>& marks = *timeline.action_marks();
+  const lab::ActionMarks& marks = *timeline.action_marks();
   for (std::size_t i = 0; i + journal.size() < marks.size(); ++i) {
     const lab::ActionMark& mark = marks[i];
     const bool lacks_message =

@@ -109,8 +109,7 @@ std::int64_t SpaceTimeDiagram::y(raft::NodeId node) const {
 
 void SpaceTimeDiagram::make_room_for(std::shared_ptr<const MoveList> moves) {
   const auto columns_before = [&](sim::TimeUs time_us) {
-    return std::ranges::lower_bound(moves->columns, time_us, {}, &MoveList::Column::time_us) -
-           moves->columns.begin();
+    return static_cast<sim::TimeUs>(moves->columns_before(time_us));
   };
   if (columns_before(end_us_ + 1) == columns_before(options_.from_us)) return;
   options_.from_us += kColumnUs * columns_before(options_.from_us);

@@ -71,6 +71,7 @@ struct NamedMoment {
   std::string name;                     // "On a majority"; empty for a note, which belongs to one branch
   std::string say;                      // what to look at, or a question that the next seconds answer
   std::optional<sim::Place> follows{};  // with a time: its place within that instant, instead of the end
+  bool is_note() const { return name.empty(); }
 };
 
 // The state at the end of a recorded session.

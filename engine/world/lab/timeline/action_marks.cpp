@@ -124,6 +124,7 @@ bool ActionLog::note(const sim::World& world, std::span<const StoryLine> story,
     }
     has_action = has_action || is_done || event.action != 0;
     if (event.action != 0) {
+      settled_.reset();
       last = &results_[event.action];
       *last = {world.steps(),   world.now_us(),
                event.node,      is_done ? "" : event.error().reason(),
@@ -137,16 +138,26 @@ bool ActionLog::note(const sim::World& world, std::span<const StoryLine> story,
 
 ActionLog ActionLog::until(std::uint64_t step) const {
   ActionLog log = *this;
+  log.settled_.reset();
   std::erase_if(log.results_, [&](const auto& result) { return result.second.step > step; });
   log.contexts_.erase(log.contexts_.lower_bound(step), log.contexts_.end());
   return log;
 }
 
-std::vector<ActionMark> ActionLog::marks(const Scenario& scenario, const Journal& journal,
-                                         const Records<TracedMessage>& messages) const {
+ActionMarks ActionLog::marks(const Scenario& scenario, const Journal& journal,
+                             const Records<TracedMessage>& messages) {
+  const Context unplayed;
+  const auto context_of = [&](const JournalItem& item) -> const Context& {
+    const auto found = contexts_.find(item.step);
+    return found == contexts_.end() ? unplayed : found->second;
+  };
+  const auto comes_last = [&](const JournalItem& item) { return context_of(item).precedes == 0; };
+  if (settled_ && !std::ranges::all_of(std::span(journal).subspan(settled_->items), comes_last))
+    settled_.reset();
+  const auto items = std::span(journal).subspan(settled_ ? settled_->items : 0);
   std::vector<ListedMark> listed;
   std::uint32_t number = 0;
-  for (const Action& action : scenario.actions) {
+  for (const Action& action : settled_ ? std::span<const Action>() : scenario.actions) {
     const auto result = results_.find(++number);
     if (action.step) continue;
     ActionMark mark{action, action.when ? std::nullopt : std::optional(action.at_us)};
@@ -163,19 +174,14 @@ std::vector<ActionMark> ActionLog::marks(const Scenario& scenario, const Journal
     listed.push_back(
         {std::move(mark), number, result != results_.end() ? result->second.step : raft::kNoLimit});
   }
-  const Context unplayed;
-  const auto context_of = [&](const JournalItem& item) -> const Context& {
-    const auto found = contexts_.find(item.step);
-    return found == contexts_.end() ? unplayed : found->second;
-  };
   Sendings sendings;
-  for (const JournalItem& item : journal) {
+  for (const JournalItem& item : items) {
     if (item.command.message != 0 && context_of(item).named == nullptr)
       sendings.try_emplace(item.command.message);
   }
   sendings = sendings_in(std::move(sendings), messages);
-  listed.reserve(listed.size() + journal.size());
-  for (const JournalItem& item : journal) {
+  listed.reserve(listed.size() + items.size());
+  for (const JournalItem& item : items) {
     const Context& context = context_of(item);
     ActionMark mark{{context.named ? *context.named : item.command, item.time_us},
                     item.time_us,
@@ -191,9 +197,10 @@ std::vector<ActionMark> ActionLog::marks(const Scenario& scenario, const Journal
     if (mark.action.command.message != 0) wait_for_message(mark.action, sendings.at(item.command.message));
     insert_by_hand({std::move(mark), 0, item.step + 1}, context.precedes, listed);
   }
-  std::vector<ActionMark> all;
-  all.reserve(listed.size());
+  ActionMarks all = settled_ ? std::move(settled_->marks) : ActionMarks();
   for (ListedMark& one : listed) all.push_back(std::move(one.mark));
+  settled_.reset();
+  if (journal.empty() || contexts_.contains(journal.back().step)) settled_ = {all, journal.size()};
   return all;
 }
 

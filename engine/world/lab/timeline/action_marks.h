@@ -12,6 +12,7 @@
 
 #include "lab/scenario/scenario.h"
 #include "lab/timeline/action_report.h"
+#include "lab/timeline/records.h"
 #include "lab/timeline/run.h"
 #include "lab/timeline/trace.h"
 
@@ -30,6 +31,8 @@ struct ActionMark {
   bool is_recorded = false;                      // it is an item of the journal
 };
 
+using ActionMarks = Records<ActionMark>;
+
 // The same command, which names its message by sender, receiver and type if it can. REQUIRES: the world accepts it.
 sim::Command with_named_message(sim::Command command, const sim::World& world);
 
@@ -45,8 +48,8 @@ class ActionLog {
 
   // First the scenario's own actions, then those of the journal, except where the order within an instant
   // requires otherwise. `messages`: all that the branch has sent.
-  std::vector<ActionMark> marks(const Scenario& scenario, const Journal& journal,
-                                const Records<TracedMessage>& messages) const;
+  ActionMarks marks(const Scenario& scenario, const Journal& journal,
+                    const Records<TracedMessage>& messages);
 
  private:
   struct Result {
@@ -69,6 +72,12 @@ class ActionLog {
     std::shared_ptr<const ActionReport> report{};
   };
   std::map<std::uint64_t, Context> contexts_;  // by step
+  // The last result of marks(), if all its items of the journal had been played. Further items are only appended.
+  struct Settled {
+    ActionMarks marks;
+    std::size_t items = 0;
+  };
+  std::optional<Settled> settled_;
 };
 
 }  // namespace raftarium::lab

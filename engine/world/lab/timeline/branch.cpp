@@ -16,7 +16,8 @@ constexpr std::uint64_t kFirstSpacing = 128;
 constexpr std::uint64_t kMinSharedSteps = 20'000;
 
 // Returns the first step at which two branches may differ.
-std::uint64_t parting_step(const Branch& a, const Branch& b) {
+template <class BranchOrOutline>
+std::uint64_t parting_step(const Branch& a, const BranchOrOutline& b) {
   std::uint64_t step = std::min(a.end_step, b.end_step);
   for (std::size_t i = 0; i < a.journal.size() || i < b.journal.size(); ++i) {
     const bool both = i < a.journal.size() && i < b.journal.size();
@@ -86,24 +87,21 @@ Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t mome
   return child;
 }
 
-std::shared_ptr<const Branch> outline_of(const Branch& branch) {
-  const auto changing_parts = [](const Branch& b) {
+std::shared_ptr<const BranchOutline> outline_of(const Branch& branch) {
+  const auto changing_parts = [](const auto& b) {
     return std::make_tuple(std::cref(b.view), b.scenario.get(), b.end_step, b.inherited, b.journal.size());
   };
   if (branch.outline != nullptr && changing_parts(*branch.outline) == changing_parts(branch))
     return branch.outline;
-  auto outline = std::make_shared<Branch>();
-  outline->view = branch.view;
-  outline->scenario = branch.scenario;
-  outline->end_step = branch.end_step;
-  outline->fork = branch.fork;
-  outline->inherited = branch.inherited;
-  outline->journal = branch.journal;
-  outline->deleted = branch.deleted;
-  return branch.outline = std::move(outline);
+  Records<JournalItem> journal =
+      branch.outline != nullptr ? branch.outline->journal : Records<JournalItem>();
+  while (journal.size() < branch.journal.size()) journal.push_back(branch.journal[journal.size()]);
+  return branch.outline = std::make_shared<const BranchOutline>(
+             branch.view, branch.scenario, branch.end_step, branch.fork, branch.inherited,
+             std::move(journal), branch.deleted);
 }
 
-Branch filled_in(Branch outline, const BranchTree& tree) {
+Branch filled_in(const BranchOutline& outline, const BranchTree& tree) {
   const Branch* source = nullptr;
   const Run* start = nullptr;
   const auto consider = [&](const Branch& other) {
@@ -120,7 +118,7 @@ Branch filled_in(Branch outline, const BranchTree& tree) {
   branch.view = outline.view;
   branch.fork = outline.fork;
   branch.inherited = outline.inherited;
-  branch.journal = std::move(outline.journal);
+  branch.journal.assign(outline.journal.begin(), outline.journal.end());
   return branch;
 }
 
@@ -166,8 +164,9 @@ void set_aside(Branch branch, BranchTree& tree) {
     tree.undone = std::move(branch);
 }
 
-bool plays_the_same(const Branch& a, const Branch& b) {
-  return a.scenario == b.scenario && a.journal == b.journal;
+bool plays_the_same(const BranchOutline& a, const BranchOutline& b) {
+  return a.scenario == b.scenario && a.journal.size() == b.journal.size() &&
+         (a.journal.extends(b.journal) || std::ranges::equal(a.journal, b.journal));
 }
 
 const Scenario& TimelineState::scenario() const { return *branches[branch]->scenario; }

@@ -20,13 +20,24 @@ struct StepCount {
   sim::TimeUs time_us = 0;
 };
 
+// A branch without what the simulation has recorded. Successive outlines share their journal.
+struct BranchOutline {
+  BranchView view;
+  std::shared_ptr<const Scenario> scenario;
+  std::uint64_t end_step = 0;
+  StepCount fork;
+  std::size_t inherited = 0;
+  Records<JournalItem> journal;
+  bool deleted = false;
+};
+
 struct Branch {
   BranchView view;
   std::shared_ptr<const Scenario> scenario;
   std::uint64_t end_step = 0;
   StepCount fork;                       // where it left its parent
   std::size_t inherited = 0;            // journal items that the parent had before the fork
-  std::vector<JournalItem> journal;     // from the start of the world
+  std::vector<JournalItem> journal;     // from the start of the world; it only grows
   std::vector<Checkpoint> checkpoints;  // by step; the first one is the start
   std::uint64_t spacing = 0;            // steps between checkpoints
   std::vector<Checkpoint> recent;  // of a long branch: just before its last actions, and before its end
@@ -40,11 +51,11 @@ struct Branch {
   std::vector<LeaderChange> leaders;
   History history;
   ActionLog actions;
-  std::shared_ptr<const std::vector<ActionMark>> action_marks;  // null if they are out of date
-  std::shared_ptr<const MoveList> moves;                        // the last one that was made; may be null
-  std::uint64_t edition = 0;  // counts the changes of its scenario's texts
+  std::shared_ptr<const ActionMarks> action_marks;  // null if they are out of date
+  std::shared_ptr<const MoveList> moves;            // the last one that was made; may be null
+  std::uint64_t edition = 0;                        // counts the changes of its scenario's texts
   bool deleted = false;
-  mutable std::shared_ptr<const Branch> outline;  // the last one that outline_of() has made
+  mutable std::shared_ptr<const BranchOutline> outline;  // the last one that outline_of() has made
 };
 
 // What all cursors of a timeline share.
@@ -73,10 +84,9 @@ std::shared_ptr<BranchTree> new_tree(Scenario scenario);
 
 // What a branch that begins with `item` inherits from its parent. It has no view yet.
 Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t moments_before);
-// The branch without what the simulation has recorded.
-std::shared_ptr<const Branch> outline_of(const Branch& branch);
+std::shared_ptr<const BranchOutline> outline_of(const Branch& branch);
 // Makes a branch from an outline. It is simulated as far as it shares a checkpoint with another branch of the tree.
-Branch filled_in(Branch outline, const BranchTree& tree);
+Branch filled_in(const BranchOutline& outline, const BranchTree& tree);
 // A tree with only this branch, up to its last checkpoint before that time. Its scenario is the original.
 std::shared_ptr<BranchTree> tree_before(const Branch& branch, sim::TimeUs time_us);
 // Gives `edited` to these branches, with all that they have simulated. REQUIRES: it plays the same events as their
@@ -85,7 +95,7 @@ void replace_texts(BranchTree& tree, std::span<const BranchId> branches,
                    const std::shared_ptr<const Scenario>& edited);
 // Moves the branch to BranchTree::undone, unless that has all of it.
 void set_aside(Branch branch, BranchTree& tree);
-bool plays_the_same(const Branch& a, const Branch& b);
+bool plays_the_same(const BranchOutline& a, const BranchOutline& b);
 // The branch no longer shares its past with its parent.
 void detach(BranchView& view);
 // Its children pass to its parent.

@@ -167,9 +167,7 @@ std::optional<FirstDifference> first_differing_move(const Timeline& a, const Tim
   const sim::TimeUs time_us = *marks.at(first)->time_us;
   const bool is_to_come = marks.at(second) == nullptr && at < lists.at(second)->order.size() &&
                           lists.at(second)->action(at).time_us == time_us;
-  const auto has_column = [&](const auto& list) {
-    return std::ranges::binary_search(list->columns, time_us, {}, &MoveList::Column::time_us);
-  };
+  const auto has_column = [&](const auto& list) { return list->has_column_at(time_us); };
   if (is_to_come || std::ranges::none_of(lists, has_column)) return std::nullopt;
   FirstDifference found{time_us, ""};
   std::array<std::string, 2> moves{"no move", "no move"};

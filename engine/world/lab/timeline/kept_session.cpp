@@ -141,6 +141,10 @@ sim::TimeUs KeptBranches::simulated_us() const {
   return total_us;
 }
 
+std::size_t bytes_in_json(const Scenario& scenario, const Journal& acts) {
+  return json::dumped(acts_json(scenario, acts)).size();
+}
+
 std::string to_json(const KeptSession& session) {
   const KeptBranches& branches = session.branches;
   json::Json root = {{"session", kKeptVersion},

@@ -84,6 +84,8 @@ struct KeptSession {
 };
 
 std::string to_json(const KeptSession& session);
+// How many bytes to_json() gains by these actions, at most.
+std::size_t bytes_in_json(const Scenario& scenario, const Journal& acts);
 // The error says what is wrong. Newer versions are refused.
 base::Result<KeptSession> read_session(const std::string& file, std::string_view json);
 

@@ -32,7 +32,7 @@ bool has_same_trigger(const NamedMoment& a, const NamedMoment& b) {
 
 }  // namespace
 
-std::string heading_of(const NamedMoment& moment) { return moment.name.empty() ? "Note" : moment.name; }
+std::string heading_of(const NamedMoment& moment) { return moment.is_note() ? "Note" : moment.name; }
 
 Moments::Moments(std::shared_ptr<const Scenario> scenario) : scenario_(std::move(scenario)) {
   const std::vector<NamedMoment>& moments = scenario_->moments;

@@ -17,12 +17,12 @@ bool takes_place_at(const ActionMark& mark, const NamedMoment& note) {
 
 // Calls `shift` with the count of actions before each note that comes after `mark`, if that has this index in `marks`.
 template <class Shift>
-void shift_notes(const std::vector<ActionMark>& marks, std::size_t index, const ActionMark& mark,
-                 Scenario& script, const Shift& shift) {
+void shift_notes(const ActionMarks& marks, std::size_t index, const ActionMark& mark, Scenario& script,
+                 const Shift& shift) {
   const auto visit = [&](NamedMoment& note) {
     if (!note.follows || !takes_place_at(mark, note)) return;
-    const auto earlier = std::ranges::count_if(
-        std::span(marks).first(index), [&](const ActionMark& one) { return takes_place_at(one, note); });
+    const auto earlier = std::count_if(marks.begin(), marks.begin() + static_cast<std::ptrdiff_t>(index),
+                                       [&](const ActionMark& one) { return takes_place_at(one, note); });
     if (std::cmp_less(earlier, note.follows->actions)) shift(note.follows->actions);
   };
   std::ranges::for_each(script.moments, visit);
@@ -38,7 +38,7 @@ void begin_press(Scenario& script, std::size_t index) {
 
 }  // namespace
 
-void close_gap(const std::vector<ActionMark>& marks, std::size_t index, Scenario& changed) {
+void close_gap(const ActionMarks& marks, std::size_t index, Scenario& changed) {
   shift_notes(marks, index, marks[index], changed, [](std::uint32_t& count) { --count; });
 }
 
@@ -58,8 +58,10 @@ Scenario without_actions(const Timeline& timeline, std::span<const std::size_t> 
     if (script.actions[index].press != Press::Same) begin_press(script, index + 1);
     script.actions.erase(script.actions.begin() + static_cast<std::ptrdiff_t>(index));
   }
-  std::vector<ActionMark> left = *list->marks;
-  for (const std::size_t index : indexes) left.erase(left.begin() + static_cast<std::ptrdiff_t>(index));
+  ActionMarks left;
+  for (std::size_t index = 0; index < list->marks->size(); ++index) {
+    if (!std::ranges::binary_search(indexes, index, std::greater())) left.push_back((*list->marks)[index]);
+  }
   for (std::size_t index = script.actions.size(); index-- > 0;) {
     Action& action = script.actions[index];
     std::uint64_t& request = action.command.reply != 0 ? action.command.reply : action.command.request;

@@ -17,6 +17,6 @@ Scenario with_action_here(const Timeline& timeline, const sim::Command& command,
 
 // Call this for a `changed` script in which action `index` of `marks` has left its place. Notes there stay between the
 // same other actions.
-void close_gap(const std::vector<ActionMark>& marks, std::size_t index, Scenario& changed);
+void close_gap(const ActionMarks& marks, std::size_t index, Scenario& changed);
 
 }  // namespace raftarium::lab

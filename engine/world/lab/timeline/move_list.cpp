@@ -31,8 +31,8 @@ std::string misfit_in_words(const ActionMark& mark) {
 
 }  // namespace
 
-MoveList::MoveList(std::shared_ptr<const Scenario> played,
-                   std::shared_ptr<const std::vector<ActionMark>> all, std::span<const MomentPlace> places)
+MoveList::MoveList(std::shared_ptr<const Scenario> played, std::shared_ptr<const ActionMarks> all,
+                   std::span<const MomentPlace> places)
     : scenario(std::move(played)), marks(std::move(all)), placed_moments(places.size()) {
   sort_actions();
   for (std::size_t moment = 0; moment < scenario->moments.size(); ++moment) {
@@ -53,6 +53,7 @@ MoveList::MoveList(std::shared_ptr<const Scenario> played,
 
 void MoveList::sort_actions() {
   std::vector<std::pair<sim::TimeUs, std::uint64_t>> keys;
+  keys.reserve(marks->size());
   for (const ActionMark& mark : *marks) {
     misfits += has_failed(mark) ? 1U : 0U;
     const bool follows = !mark.action.skip.empty() && !keys.empty() && keys.back().first == mark.time_us;
@@ -102,6 +103,7 @@ void MoveList::group_actions() {
   for (const Note& note : notes) is_divided[note.after] = true;
   if (start) is_divided[start->after] = true;
   int number = 0;
+  moves.reserve(order.size());
   for (std::size_t at = 0; at < order.size(); ++at) {
     const ActionMark& mark = action(at);
     if (at == 0 || mark.action.press != Press::Same || is_divided[at] ||
@@ -116,7 +118,7 @@ void MoveList::group_actions() {
 
 void MoveList::add_columns() {
   const auto is_move = [&](std::size_t at) { return sim::is_move(action(at).action.command); };
-  const bool has_moves = std::ranges::any_of(std::views::iota(std::size_t{0}, order.size()), is_move);
+  has_moves = std::ranges::any_of(std::views::iota(std::size_t{0}, order.size()), is_move);
   for (std::size_t first = 0, end = 0; first < moves.size(); first = end) {
     const std::optional<sim::TimeUs> time_us = action(moves[first].first).time_us;
     while (end < moves.size() && action(moves[end].first).time_us == time_us) ++end;
@@ -158,6 +160,17 @@ int MoveList::number_at(std::uint64_t event) const {
 std::size_t MoveList::columns_by(std::uint64_t event) const {
   return static_cast<std::size_t>(std::ranges::upper_bound(columns, event, {}, &Column::first_event) -
                                   columns.begin());
+}
+
+std::size_t MoveList::columns_before(sim::TimeUs time_us) const {
+  return static_cast<std::size_t>(std::ranges::lower_bound(columns, time_us, {}, &Column::time_us) -
+                                  columns.begin());
+}
+
+bool MoveList::extends(const MoveList& earlier) const {
+  return scenario == earlier.scenario && placed_moments == earlier.placed_moments &&
+         !earlier.order.empty() && marks->extends(*earlier.marks) &&
+         order[earlier.order.size() - 1] == earlier.order.back();
 }
 
 const MoveList::Column* MoveList::column_at(std::uint64_t event) const {

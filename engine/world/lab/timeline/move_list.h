@@ -39,7 +39,7 @@ struct MoveList {
     std::size_t move = 0;
   };
 
-  MoveList(std::shared_ptr<const Scenario> played, std::shared_ptr<const std::vector<ActionMark>> all,
+  MoveList(std::shared_ptr<const Scenario> played, std::shared_ptr<const ActionMarks> all,
            std::span<const MomentPlace> places);
 
   const ActionMark& action(std::size_t at) const { return (*marks)[order[at]]; }
@@ -52,6 +52,11 @@ struct MoveList {
   int last_number() const { return moves.empty() ? 0 : moves.back().number; }
   // The number of columns that have begun by this event.
   std::size_t columns_by(std::uint64_t event) const;
+  // The number of columns before this time.
+  std::size_t columns_before(sim::TimeUs time_us) const;
+  bool has_column_at(sim::TimeUs time_us) const {
+    return columns_before(time_us + 1) > columns_before(time_us);
+  }
   // The column whose action has made this event, or null.
   const Column* column_at(std::uint64_t event) const;
   // REQUIRES of both: the action has a time.
@@ -62,19 +67,22 @@ struct MoveList {
   std::optional<Position> after_move(int number) const;
   // The first note that stands at this position, or null.
   const Note* note_at(const Position& position) const;
+  // Whether this list only has more actions at its end. Then all moves of `earlier` but its last are the same.
+  bool extends(const MoveList& earlier) const;
 
   // "S1 → S2: x=1", "Round: 3 replies"
   std::string label_of(const Move& move) const;
   std::string outcome_of(const Move& move) const;
 
   std::shared_ptr<const Scenario> scenario;
-  std::shared_ptr<const std::vector<ActionMark>> marks;
+  std::shared_ptr<const ActionMarks> marks;
   std::vector<std::uint32_t> order;  // indexes in `marks`
   std::vector<Move> moves;
   std::vector<Note> notes;  // in order
   std::optional<Note> start;
   std::vector<Column> columns;
   std::size_t misfits = 0;  // actions that have failed, or are skipped
+  bool has_moves = false;   // see sim::is_move()
   std::size_t placed_moments = 0;
 
  private:

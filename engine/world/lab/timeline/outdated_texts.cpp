@@ -30,7 +30,7 @@ class RunChange {
     const auto is_same = [&](const NamedMoment& one) {
       return is_same_text(one.say, moment.say, kMaxMomentText);
     };
-    return since_us_ < time_us && !moment.name.empty() && !moment.say.starts_with(kOutdatedWarning) &&
+    return since_us_ < time_us && !moment.is_note() && !moment.say.starts_with(kOutdatedWarning) &&
            std::ranges::any_of(original_.moments, is_same);
   }
 

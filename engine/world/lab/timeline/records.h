@@ -68,6 +68,11 @@ class Records {
     past.to_ = from_ + static_cast<std::size_t>(std::ranges::partition_point(*this, is_past) - begin());
     return past;
   }
+  // Whether this is `earlier`, or a copy of it with more items. A copy that has diverged shares none of its last items.
+  bool extends(const Records& earlier) const {
+    return earlier.empty() || (earlier.size() <= size() && from_ == earlier.from_ &&
+                               &earlier.back() == &(*this)[earlier.size() - 1]);
+  }
   // At most that many.
   Records newest(std::size_t count) const {
     Records last = *this;

@@ -45,11 +45,11 @@ const Scenario& Timeline::root_scenario() const { return *impl_->branches.front(
 const Scenario& Timeline::original() const { return *impl_->tree->original; }
 bool Timeline::plays_original() const { return impl_->here().scenario == impl_->tree->original; }
 
-std::shared_ptr<const std::vector<ActionMark>> Timeline::action_marks() const {
+std::shared_ptr<const ActionMarks> Timeline::action_marks() const {
   Branch& b = impl_->here();
   if (!b.action_marks)
-    b.action_marks = std::make_shared<const std::vector<ActionMark>>(
-        b.actions.marks(*b.scenario, b.journal, b.messages.sent()));
+    b.action_marks =
+        std::make_shared<const ActionMarks>(b.actions.marks(*b.scenario, b.journal, b.messages.sent()));
   return b.action_marks;
 }
 
@@ -96,7 +96,7 @@ void Timeline::rewrite(Scenario scenario) {
   for (Branch& child : i.branches) {
     if (!child.deleted && child.view.id != 0 && child.view.parent == i.branch) detach(child.view);
   }
-  Branch outline = new_branch(std::make_shared<const Scenario>(std::move(scenario)));
+  BranchOutline outline = *outline_of(new_branch(std::make_shared<const Scenario>(std::move(scenario))));
   const BranchView& old = i.here().view;
   outline.view = {.id = old.id, .parent = old.parent, .name = old.name, .revised = old.id != 0};
   i.replay(outline).finish();
@@ -113,7 +113,7 @@ bool Timeline::cancel_script(bool on_new_branch) {
   past.description.clear();
   past.expectations.clear();
   drop_later_notes(past);
-  std::erase_if(past.moments, [](const NamedMoment& moment) { return !moment.name.empty(); });
+  std::erase_if(past.moments, [](const NamedMoment& moment) { return !moment.is_note(); });
   const Position here = position();
   on_new_branch ? revise(std::move(past), "your actions") : rewrite(std::move(past));
   seek(here);
@@ -144,7 +144,7 @@ bool Timeline::drop_later_notes(Scenario& texts) const {
   };
   std::vector<std::size_t> later;
   for (const MoveList::Note& note : list.notes) {
-    if (texts.moments[note.moment].name.empty() && is_later(note)) later.push_back(note.moment);
+    if (texts.moments[note.moment].is_note() && is_later(note)) later.push_back(note.moment);
   }
   std::ranges::sort(later, std::greater());
   for (const std::size_t moment : later)
@@ -177,7 +177,7 @@ void Timeline::replace_texts(Scenario texts, bool is_for_all) {
   const StepCount position{world().steps(), now_us()};
   for (const BranchId id : branches) {
     i.branch = id;
-    Branch outline = *outline_of(i.here());
+    BranchOutline outline = *outline_of(i.here());
     outline.scenario = changed;
     i.replay(outline).finish();
   }
@@ -367,10 +367,11 @@ Resumable<> Timeline::revert(TimelineState state) {
     set_aside(std::move(i.branches[gone]), *i.tree);
   i.branches.resize(state.branches.size());
   for (i.branch = 0; i.branch < i.branches.size(); ++i.branch) {
-    const Branch& wanted = *state.branches[i.branch];
+    const BranchOutline& wanted = *state.branches[i.branch];
     if (wanted.deleted) {
-      i.here() = wanted;
-    } else if (plays_the_same(i.here(), wanted)) {
+      i.here() = Branch{};
+      i.here().deleted = true;
+    } else if (plays_the_same(*outline_of(i.here()), wanted)) {
       const BranchView played = std::exchange(i.here().view, wanted.view);
       i.here().view.end_us = played.end_us;
       i.here().view.end_event = played.end_event;

@@ -32,7 +32,7 @@
 namespace raftarium::lab {
 
 class Run;
-struct Branch;         // branch.h
+struct BranchOutline;  // branch.h
 struct TimedDecision;  // decisions.h
 struct LastStep;
 class DecisionLog;
@@ -83,7 +83,7 @@ struct Upcoming {
 // simulated again.
 struct TimelineState {
   std::shared_ptr<const Scenario> original;
-  std::vector<std::shared_ptr<const Branch>> branches;  // states share those that are equal
+  std::vector<std::shared_ptr<const BranchOutline>> branches;  // states share those that are equal
   BranchId branch = 0;
   std::uint64_t step = 0;
   sim::TimeUs time_us = 0;
@@ -125,7 +125,7 @@ class Timeline {
   Scenario script_to_save() const;
   Scenario root_to_save() const;
   // One for each action of script(), in its order. The list is shared until it changes.
-  std::shared_ptr<const std::vector<ActionMark>> action_marks() const;
+  std::shared_ptr<const ActionMarks> action_marks() const;
   // The same in the order of play, with the notes. It too is shared until it changes.
   std::shared_ptr<const MoveList> moves() const;
   // Starts a new branch that plays `scenario`, and goes to its beginning. With `replace`, it takes the place of the

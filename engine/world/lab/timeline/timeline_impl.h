@@ -91,7 +91,7 @@ struct Timeline::Impl {
   }
 
   // Makes `outline` the current branch, and plays it as far as it was simulated.
-  Resumable<> replay(const Branch& outline) {
+  Resumable<> replay(const BranchOutline& outline) {
     const StepCount end{outline.end_step, outline.view.end_us};
     Branch fresh = filled_in(outline, *tree);
     fresh.edition = edition = here().edition + 1;
