@@ -48,7 +48,7 @@ using Facts = const StepFacts&;
 const std::vector<MarkClaim> kMarkClaims{
     {" votes for S#",
      [](Facts f) { return f.after.hard_state.vote.value() == f.n[0] && f.message.from.value() == f.n[0]; }},
-    {"Its vote was free",
+    {"It had not yet voted in this term",
      [](Facts f) {
        return f.before.hard_state.vote == raft::kNone || f.message.term > f.before.hard_state.term;
      }},

@@ -132,7 +132,7 @@ ReasonWords words_of(const Grounds& grounds, const sim::Names& names, Person per
     case Reason::StaleReply:
       return {older_term(), "A reply from an earlier term says nothing about the current one."};
     case Reason::VoteFree:
-      return {text(form("Its", "Your"), " vote was free.")};
+      return {text(form("It", "You"), " had not yet voted in this term.")};
     case Reason::VotedForItself:
       return {text(it_has, " voted for ", form("itself.", "yourself.")), kOneVote,
               "refuses: voted for itself"};

@@ -236,7 +236,9 @@ std::string MoveList::outcome_of(const Move& move) const {
       std::ranges::count_if(actions, [&](std::size_t at) { return has_failed(action(at)); }));
   if (failed > 0 && move.count == 1) return misfit_in_words(action(move.first));
   if (failed == move.count) return "None of them fits.";
-  std::string words = failed == 0 ? "" : base::text(failed, failed == 1 ? " does" : " do", " not fit.");
+  std::string words = failed == 0 ? ""
+                                  : base::text(failed, " of its ", move.count, " steps ",
+                                               failed == 1 ? "does" : "do", " not fit.");
   const Impact least = std::min(impact_of_action(action(move.gist)), Impact::Commit);
   for (const std::size_t at : actions) {
     const ActionMark& mark = action(at);
