@@ -90,7 +90,8 @@ void print_fairness(const classroom::Exercise& exercise, const classroom::Fairne
   if (exercise.level.empty()) {
     out << "  " << (exercise.has_rounds() ? "one case is " : "")
         << "solved by a neighbour's solution: " << fairness.neighbour_percent << " %, by "
-        << (exercise.goals.empty() ? "a guess: " : "random actions: ") << fairness.random_percent << " %";
+        << (exercise.goals.empty() || !exercise.impossible.empty() ? "a guess: " : "random actions: ")
+        << fairness.random_percent << " %";
     if (!fairness.shortcut.empty())
       out << ", by the best shortcut (" << fairness.shortcut << "): " << fairness.shortcut_percent << " %";
     out << '\n';

@@ -13,6 +13,7 @@
 #include "classroom/catalog/own_tasks.h"
 #include "gradebook/seating.h"
 #include "gradebook/turns.h"
+#include "lab/scenario/link.h"
 #include "lab/scenario/release.h"
 
 namespace raftarium::gradebook {
@@ -47,6 +48,8 @@ std::vector<std::string> first_mistakes(const classroom::Exercise& exercise, con
     if (first == own.samples.at(1).answer) mistakes.push_back(own.misconception);
   } else if (own.kind() == classroom::ExerciseKind::Repair) {
     if (!first.empty() && !classroom::judge(own, {first, std::nullopt}).solved) mistakes.push_back(first);
+  } else if (own.is_by_hand()) {
+    if (first == classroom::kCannotBeDone && own.impossible.empty()) mistakes.push_back(first);
   } else if (own.several) {
     const classroom::AnswerSet chosen = classroom::chosen_in(own, first);
     if (chosen != 0 && !classroom::judge(own, {first, std::nullopt}).solved)
@@ -57,6 +60,14 @@ std::vector<std::string> first_mistakes(const classroom::Exercise& exercise, con
   }
   note(&classroom::Exercise::reasons, submitted.first_reason);
   return mistakes;
+}
+
+void add_own_work(const classroom::SubmittedWork& submitted, Grade& grade) {
+  const classroom::Work& work = submitted.work;
+  grade.reason = work.reason.empty() ? submitted.first_reason : work.reason;
+  if (!work.recording || lab::journal_of(*work.recording).empty()) return;
+  if (const auto link = lab::to_link(*work.recording))
+    grade.replay = base::text("?replay=", base::query_encoded(work.recording->title), "#s=", *link);
 }
 
 class Grader {
@@ -216,6 +227,7 @@ class Grader {
     if (grade.refused.empty()) {
       grade.mistakes = first_mistakes(done, own, grade.student, submitted);
       grade.failed_at_first = classroom::fails_at_first(own, submitted);
+      if (own.is_by_hand()) add_own_work(submitted, grade);
     } else if (submitted.work.recording) {
       const std::string other = author(done, submitted.work, grade.student);
       if (!other.empty()) grade.refused = "this is the work of " + other;
@@ -239,8 +251,7 @@ class Grader {
   std::string author(const classroom::Exercise& exercise, const classroom::Work& work,
                      const std::string& not_this) const {
     for (const std::string& student : students_) {
-      if (student != not_this &&
-          classroom::seed_for(exercise, student, work.round) == work.recording->cluster.seed)
+      if (student != not_this && classroom::is_work_of(exercise, student, work.round, *work.recording))
         return student;
     }
     return {};

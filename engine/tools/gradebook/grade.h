@@ -53,6 +53,10 @@ struct Grade {
   // Only of a turn, whose `exercise` is "turn:" and the round's name, and whose mistake is a wrong first repair.
   std::string question{};  // of its round
   bool was_shown = false;
+  // Only of an exercise by hand.
+  std::string reason{};  // the student's own words for "It cannot be done"; they are not graded
+  std::string
+      replay{};  // the end of a link to the student's moves; empty if there are none, or too many for a link
 
   bool is_turn() const { return !question.empty(); }
 };

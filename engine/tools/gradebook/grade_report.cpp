@@ -122,6 +122,9 @@ std::string students_told(const GradeBook& book) {
         << ", " << (grade.seconds + 30) / 60 << " min";
     if (!grade.solved) out << ": " << base::printable(grade.says);
     out << '\n';
+    if (!grade.reason.empty())
+      out << "    " << classroom::kCannotBeDone << ", because: " << base::printable(grade.reason) << '\n';
+    if (!grade.replay.empty()) out << "    Replay: " << grade.replay << '\n';
   }
   return out.take();
 }
@@ -135,8 +138,9 @@ std::string class_told(const GradeBook& book, const std::vector<classroom::Exerc
     for (const ClassResult& result : results) {
       const std::uint32_t tenths = (result.attempts * 10 + result.students / 2) / result.students;
       out << "  " << result.solved << " of " << result.students << " solved, " << tenths / 10 << '.'
-          << tenths % 10 << " attempts each  " << base::printable(result.title) << ": \""
-          << base::printable(result.misconception) << "\"\n";
+          << tenths % 10 << " attempts each  " << base::printable(result.title);
+      if (!result.misconception.empty()) out << ": \"" << base::printable(result.misconception) << '"';
+      out << '\n';
     }
     const std::vector<CommonMistake> mistakes = common_mistakes(book, more);
     if (!mistakes.empty()) out << "\nMost common wrong first answers, with the link that refutes each\n";
@@ -174,6 +178,8 @@ std::string to_json(const GradeBook& book) {
                 {"time_us", grade.time_us}, {"attempts", grade.attempts}, {"seconds", grade.seconds},
                 {"file", grade.file}};
     if (!grade.refused.empty()) one["refused"] = grade.refused;
+    if (!grade.reason.empty()) one["reason"] = grade.reason;
+    if (!grade.replay.empty()) one["replay"] = grade.replay;
     if (!grade.mistakes.empty()) one["wrong_first_answers"] = grade.mistakes;
     if (const auto remarks = grade.row ? book.remarks.find(*grade.row) : book.remarks.end();
         remarks != book.remarks.end())

@@ -7,7 +7,7 @@ raftarium_module(
     random_runs/profile.cpp random_runs/sequences.cpp random_runs/shorten.cpp random_runs/simpler.cpp
     random_runs/random_run.cpp random_runs/swarm.cpp random_runs/tally.cpp random_runs/trial.cpp
     explore/cluster_space.cpp explore/explore.cpp explore/members.cpp explore/replay.cpp explore/rules.cpp
-    explore/counterexample.cpp explore/search.cpp bugs/bug_hunt.cpp bugs/bug_searches.cpp goals/goals.cpp
+    explore/counterexample.cpp explore/search.cpp bugs/bug_hunt.cpp bugs/bug_searches.cpp
     goals/goal_search.cpp whatif/harm.cpp whatif/script.cpp whatif/standstill.cpp whatif/whatif.cpp
     whatif/hazards.cpp whatif/moves.cpp whatif/parts.cpp
     whatif/aftermath.cpp

@@ -32,13 +32,13 @@ raftarium_module(
     scenario/settings.cpp scenario/settings_actions.cpp scenario/settings_table.cpp scenario/settings_text.cpp
     scenario/cluster_editor.cpp scenario/regions.cpp scenario/settings_order.cpp timeline/recording.cpp
     timeline/action_marks.cpp timeline/branch.cpp timeline/history.cpp timeline/replay_settings.cpp
-    scenario/action.cpp scenario/rollout.cpp telling/narration_mistakes.cpp
+    scenario/action.cpp scenario/rollout.cpp scenario/typed_goal.cpp telling/narration_mistakes.cpp
     telling/rulebook.cpp telling/rule_values.cpp telling/counterexamples.cpp timeline/decisions.cpp
     telling/rules_in_force.cpp telling/action_words.cpp timeline/action_order.cpp timeline/present_cluster.cpp
     scenario/formula.cpp scenario/changeable_rules.cpp scenario/changeable_rules_table.cpp scenario/rule_equivalence.cpp
     telling/rule_verdict.cpp scenario/scripted_cluster.cpp code/source_index.cpp code/code_page.cpp
   HEADERS
-    scenario/scenario_parts.h scenario/servers.h
+    scenario/scenario_parts.h scenario/typed_goal.h scenario/servers.h
     telling/grounds.h telling/decision_words.h timeline/action_report.h telling/message_words.h
     timeline/move_edits.h timeline/move_list.h timeline/position.h
     scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h scenario/validation.h

@@ -1,5 +1,8 @@
 #include "gradebook/grade.h"
+#include "classroom/catalog/library.h"
+#include "classroom/making/drafts.h"
 
+#include <algorithm>
 #include <functional>
 
 #include <nlohmann/json.hpp>
@@ -7,6 +10,7 @@
 #include "base/encoding.h"
 #include "base/hash.h"
 #include "gradebook/grade_table.h"
+#include "lab/scenario/link.h"
 #include "support/test.h"
 
 namespace raftarium::gradebook {
@@ -60,6 +64,42 @@ Grade after(const std::function<void(Json& root, Json& first)>& change) {
 }
 
 }  // namespace
+
+TEST_CASE("the report has a student's own reason as text, and a link to their moves") {
+  lab::Timeline run(new_cluster());
+  run.run_until(2'000'000);
+  Drafts drafts(run, "");
+  for (std::int64_t left = 5000; !drafts.advance(left); left = 5000) continue;
+  std::vector<Exercise> made;
+  for (const Draft::Verdict verdict : {Draft::Verdict::Possible, Draft::Verdict::Impossible}) {
+    const auto draft = std::ranges::find(drafts.goals(), verdict, &Draft::verdict);
+    REQUIRE(draft != drafts.goals().end());
+    const ExerciseFile file = drafts.file_of(*draft, "", {}).value();
+    made.push_back(read_exercise(file.name, file.json).value());
+  }
+  Submission ada{kAda, {}};
+  for (const Exercise& exercise : made) {
+    const Exercise own = exercise_for(exercise, kAda);
+    ada.exercises.push_back(
+        {exercise.name, exercise.revision, perform(own, own.samples.front()).value(), 1, 60});
+  }
+  ada.exercises.back().work.reason = "One vote\n\x1b[2Jeach.";
+  Submission ben = ada;
+  ben.student = kBen;
+  const GradeBook book = grade({{"ada", to_json(ada)}, {"ben", to_json(ben)}}, made, nullptr);
+  REQUIRE(book.grades.size() == 4);
+  for (const Grade& one : book.grades) {
+    EXPECT(one.solved == (one.student == kAda));
+    EXPECT(one.refused == (one.student == kAda ? "" : "this is the work of " + kAda));
+    if (!one.solved || one.exercise != made.front().name) continue;
+    const auto replay = lab::from_link(one.replay.substr(one.replay.find('#')));
+    EXPECT(
+        (replay && replay->recording->digest == ada.exercises.front().work.recording->recording->digest));
+  }
+  const std::string report = students_told(book);
+  EXPECT((report.contains("It cannot be done, because: One vote") && !report.contains('\x1b')));
+  EXPECT(report.contains("    Replay: ?replay="));
+}
 
 TEST_CASE("Solved exercises are graded as solved, from a file and from a link") {
   const Submission submission = submission_of(kAda);

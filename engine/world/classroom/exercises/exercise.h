@@ -28,6 +28,9 @@ namespace raftarium::classroom {
 
 inline constexpr int kExerciseVersion = 1;
 
+// The answer of a student who claims that the goal of an exercise by hand cannot be reached.
+inline constexpr const char* kCannotBeDone = "It cannot be done";
+
 enum class ExerciseKind : std::uint8_t { Predict, Construct, FindBug, Repair, Level };
 const char* describe(ExerciseKind kind);  // "predict", "find the bug"
 
@@ -93,6 +96,7 @@ struct Exercise {
   raft::NodeId player;          // in a variant of a level: the student's server
   std::vector<DecisionPoint> decisions;  // and its decisions
   std::vector<Goal> goals;
+  std::string impossible;  // why the goals cannot be reached; empty if they can
   ExerciseExperiment experiment;
   // The only actions allowed. Empty: any action, any number of times, except operations and decisions.
   std::vector<Allowance> allowed;
@@ -107,12 +111,16 @@ struct Exercise {
   std::uint32_t round = 0;            // see has_rounds()
 
   ExerciseKind kind() const;
+  // True if students make moves from the scenario's start, and may answer kCannotBeDone.
+  bool is_by_hand() const { return scenario.start && !goals.empty() && answers.empty(); }
   // How many generated cases have to be answered correctly in a row. It is 1 for files of earlier releases.
   std::size_t in_a_row() const;
   // True if each attempt is made on a new case or game. They are numbered from 0.
   bool has_rounds() const { return in_a_row() > 1 || !level.empty(); }
   // True if it has a question that stays the same when the student answers again.
-  bool has_fixed_question() const { return !has_rounds() && (!answers.empty() || !repair.empty()); }
+  bool has_fixed_question() const {
+    return !has_rounds() && (!answers.empty() || !repair.empty() || is_by_hand());
+  }
   // True if the file states which answers are right. The scenario then only illustrates them.
   bool states_answers() const { return !answers.empty() && answers.front().right.has_value(); }
   // True if a violation of `property` must stay hidden until the question is answered, because it would reveal the
@@ -134,7 +142,8 @@ const Exercise* find_exercise(std::string_view name, std::uint64_t revision);
 
 // Normalizes an id: removes spaces around it and converts it to lower case.
 std::string normal_id(std::string_view student);
-// The student's own variant: its case, seed, names of servers, words and order of answers depend on `student`. If
+// The student's own variant: its case, seed, names of servers, words and order of answers depend on `student`. A
+// scenario with a start keeps its seed, so that it reaches the same moment, and gets other names and values. If
 // `student` is empty, the first round stays as it is in the file. A level always gets a game.
 Exercise exercise_for(const Exercise& exercise, std::string_view student, std::uint32_t round = 0);
 // True if the same work solves every student's variant.
@@ -152,6 +161,10 @@ base::Result<Exercise> with_solution_of(const Exercise& exercise, std::string_vi
 // The seed of that variant. It shows whose work a recording is.
 std::uint64_t seed_for(const Exercise& exercise, std::string_view student, std::uint32_t round = 0);
 
+// True if the recording was made with this student's variant.
+bool is_work_of(const Exercise& exercise, std::string_view student, std::uint32_t round,
+                const lab::Scenario& recording);
+
 // A set of answers, with a bit for each Answer::place.
 using AnswerSet = std::uint32_t;
 // Their texts in the order of the file, separated by ", ".
@@ -163,8 +176,9 @@ AnswerSet chosen_in(const Exercise& exercise, std::string_view says);
 struct Work {
   std::string answer;  // Answer::says, answer_of() several, or a typed expression; may be empty
   std::optional<lab::Scenario>
-      recording;         // lab::Timeline::recording() of the branch on which the goal is reached
-  std::string reason{};  // the answer to the second question
+      recording;  // lab::Timeline::recording() of the branch on which the goal is reached
+  std::string
+      reason{};  // the answer to the second question, or the student's own words after kCannotBeDone
   // If the exercise has rounds: the one that this is of, and the right answers to those just before it.
   std::uint32_t round = 0;
   std::vector<std::string> streak{};
@@ -191,6 +205,9 @@ lab::Resumable<Judgement> judge_in_parts(const Exercise& exercise, const Work& w
 // Where a student goes on after `last`: in the same round if it is not over, else in the next one. The result has no
 // answer. REQUIRES: exercise.has_rounds().
 Work next_attempt(const Exercise& exercise, std::string_view student, const Work& last);
+
+// False during the setup before a start, and after the end of such an exercise. No goal can be reached then.
+bool counts_now(const Exercise& exercise, const sim::World& world);
 
 // The manual actions, as a person would count them: cutting or healing both directions of a link, one right after the
 // other, is one action.

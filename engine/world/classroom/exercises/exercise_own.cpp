@@ -7,6 +7,7 @@
 #include "base/hash.h"
 #include "base/prng.h"
 #include "base/shuffle.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "classroom/exercises/exercise.h"
 #include "classroom/exercises/generated_case.h"
@@ -28,6 +29,11 @@ constexpr std::array<const char*, 64> kWords{
     "pepper", "pine",   "plum",   "quartz", "raven",  "river",  "ruby",   "saffron", "silver", "thyme",
     "tulip",  "velvet", "walnut", "willow"};
 
+constexpr std::array kServerNames{"Ant", "Bat", "Bee", "Cat", "Cod", "Cow", "Doe",
+                                  "Dog", "Eel", "Elk", "Emu", "Fox", "Gnu", "Hen",
+                                  "Jay", "Koi", "Owl", "Pig", "Pug", "Ram", "Yak"};
+static_assert(kServerNames.size() >= sim::kMaxMembers);
+
 std::uint64_t hash(std::string_view exercise, std::string_view student) {
   base::Hasher hasher;
   hasher.add(exercise);
@@ -38,9 +44,29 @@ std::uint64_t hash(std::string_view exercise, std::string_view student) {
 struct Own {
   std::vector<std::size_t> servers;  // S1 becomes S(servers[0] + 1)
   std::vector<std::pair<std::string, std::string>> words;
+  std::vector<std::string> keys{};  // whose values get other digits
+  std::string digits = "0123456789";
+
+  // It keeps its length, and so do all messages.
+  std::string value_for(std::string value) const {
+    if (value.find_first_not_of("0123456789") != std::string::npos) return value;
+    for (char& digit : value) digit = digits[static_cast<std::size_t>(digit - '0')];
+    return value;
+  }
 };
 
 bool is_word(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; }
+
+// Whether the text ends like "x=" or "x = ".
+bool ends_with_key(std::string_view text, const Own& own) {
+  const std::string_view trimmed = base::trimmed(text);
+  if (own.keys.empty() || !trimmed.ends_with('=')) return false;
+  const std::string_view before = base::trimmed(trimmed.substr(0, trimmed.size() - 1));
+  return std::ranges::any_of(own.keys, [&](const std::string& key) {
+    return before.ends_with(key) &&
+           (before.size() == key.size() || !is_word(before[before.size() - key.size() - 1]));
+  });
+}
 
 // Replaces whole words only: "S1" in "S1.role" and "S1,S2", but not in "AS1" or "S12".
 std::string renamed(std::string_view text, const Own& own) {
@@ -60,6 +86,8 @@ std::string renamed(std::string_view text, const Own& own) {
         std::ranges::find_if(own.words, [&](const auto& pair) { return pair.first == word; });
     if (server) {
       out += 'S' + std::to_string(own.servers[static_cast<std::size_t>(word[1] - '1')] + 1);
+    } else if (ends_with_key(out, own)) {
+      out += own.value_for(std::string(word));
     } else {
       out += found == own.words.end() ? std::string(word) : found->second;
     }
@@ -83,17 +111,80 @@ Json all_renamed(const Json& value, const Own& own) {
   return value;
 }
 
-// Makes a student's variant from `root`, the text of the case `one`.
-base::Result<Exercise> variant(const Exercise& exercise, const Exercise& one, Json root,
-                               const std::string& id) {
-  base::Prng prng(hash(exercise.name, id));
+// Empty if the teacher has named the servers.
+std::vector<std::string> names_for(const Exercise& exercise, const std::string& id) {
+  if (!exercise.scenario.cluster.names.given().empty()) return {};
+  base::Prng prng(hash(exercise.name, id), 2);
+  std::vector<std::string> names(kServerNames.begin(), kServerNames.end());
+  base::shuffle(names, prng);
+  names.resize(exercise.scenario.cluster.members);
+  return names;
+}
+
+// Only if nothing compares the values, neither the run nor a question or a goal.
+bool has_free_values(const Exercise& one) {
+  const auto compares = [](const lab::Action& action) {
+    return action.command.kind == sim::Command::Kind::Swap ||
+           action.command.kind == sim::Command::Kind::Load || (action.when && action.when->predicate);
+  };
+  const auto quotes = [](const lab::Predicate& predicate) {
+    return predicate.text().find_first_of("\"'") != std::string::npos;
+  };
+  return one.is_by_hand() && std::ranges::none_of(one.scenario.actions, compares) &&
+         std::ranges::none_of(one.samples.front().acts, compares) &&
+         std::ranges::none_of(one.goals, quotes, &Goal::reached) &&
+         std::ranges::none_of(one.advice, quotes, &Advice::holds);
+}
+
+// Actions and predicates may go on calling a server S1, so only the texts get its new name.
+void rename_texts(Json& value, const Own& own) {
+  if (value.is_string()) value = renamed(value.get_ref<const std::string&>(), own);
+  if (!value.is_structured()) return;
+  for (const auto& field : value.items()) {
+    const std::string& key = field.key();
+    if (key != "scenario" && key != "do") {
+      if (key != "when" && key != "if") rename_texts(field.value(), own);
+      continue;
+    }
+    if (key == "scenario" && !field.value().contains("actions")) continue;
+    for (Json& action : key == "do" ? field.value() : field.value()["actions"]) {
+      if (action.contains("value") && action["value"].is_string())
+        action["value"] = own.value_for(action["value"].get<std::string>());
+    }
+  }
+}
+
+// The run stays the same, event by event.
+Json with_other_names(const Exercise& exercise, const Exercise& one, Json root, const std::string& id,
+                      base::Prng& prng) {
+  Own own;
+  const std::vector<std::string> names = names_for(exercise, id);
+  for (std::size_t i = 0; i < names.size(); ++i) own.words.emplace_back(base::text('S', i + 1), names[i]);
+  if (has_free_values(one)) {
+    for (const lab::Action& action : one.scenario.actions) {
+      if (action.command.kind == sim::Command::Kind::Put) own.keys.push_back(action.command.key);
+    }
+    std::vector<char> digits(own.digits.begin() + 1, own.digits.end());
+    base::shuffle(digits, prng);
+    std::ranges::copy(digits, own.digits.begin() + 1);
+  }
+  rename_texts(root, own);
+  if (!names.empty()) root["scenario"]["cluster"]["members"] = names;
+  if (root["scenario"].contains("title")) root["scenario"]["title"] = root["title"];
+  return root;
+}
+
+// A table stays as it was typed or generated, because its texts and its scenario depend on its order.
+bool keeps_order(const Exercise& one) { return !one.table.empty() || !one.generator.empty(); }
+
+// The servers change places, and the run gets another seed.
+Json with_other_run(const Exercise& exercise, const Exercise& one, Json root, const std::string& id,
+                    base::Prng& prng) {
   const std::size_t members = one.scenario.cluster.members;
-  // A table stays as it was typed or generated, because its texts and its scenario depend on its order.
-  const bool keeps_order = !one.table.empty() || !one.generator.empty();
   Own own;
   for (std::size_t i = 0; i < members; ++i) own.servers.push_back(i);
   // An experiment must give every student the same numbers.
-  if (!root.contains("experiment") && !keeps_order) base::shuffle(own.servers, prng);
+  if (!root.contains("experiment") && !keeps_order(one)) base::shuffle(own.servers, prng);
   std::vector<std::string> words(kWords.begin(), kWords.end());
   base::shuffle(words, prng);
   if (root.contains("own_words")) {
@@ -110,9 +201,17 @@ base::Result<Exercise> variant(const Exercise& exercise, const Exercise& one, Js
     for (std::size_t i = 0; i < members; ++i) (*cluster)["members"][own.servers[i]] = names[i];
   }
   if (one.table.empty()) root["scenario"]["seed"] = seed_for(exercise, id);
+  return root;
+}
+
+// Makes a student's variant from `root`, the text of the case `one`.
+base::Result<Exercise> variant(const Exercise& exercise, const Exercise& one, Json root,
+                               const std::string& id) {
+  base::Prng prng(hash(exercise.name, id));
+  root = (one.scenario.start ? with_other_names : with_other_run)(exercise, one, std::move(root), id, prng);
   auto read = read_exercise(exercise.name + ".json", json::dumped(root));
   if (!read) return read;
-  if (!keeps_order) base::shuffle(read->answers, prng);
+  if (!keeps_order(one)) base::shuffle(read->answers, prng);
   read->generator = one.generator;
   base::shuffle(read->reasons, prng);
   read->revision = exercise.revision;
@@ -159,6 +258,13 @@ std::uint64_t seed_for(const Exercise& exercise, std::string_view student, std::
   return hash(exercise.name, round == 0 ? id : base::text(id, '\n', round)) % kSeeds;
 }
 
+bool is_work_of(const Exercise& exercise, std::string_view student, std::uint32_t round,
+                const lab::Scenario& recording) {
+  if (!exercise.scenario.start) return seed_for(exercise, student, round) == recording.cluster.seed;
+  const std::vector<std::string> names = names_for(exercise, normal_id(student));
+  return !names.empty() && std::ranges::equal(names, recording.cluster.names.given());
+}
+
 std::size_t case_for(const Exercise& exercise, std::string_view student) {
   const std::string id = normal_id(student);
   base::Prng prng(hash(exercise.name, id), 1);
@@ -198,7 +304,10 @@ base::Result<Exercise> with_solution_of(const Exercise& exercise, std::string_vi
                                         std::string_view neighbour) {
   const Exercise one = own_case(exercise, student);
   Json root = root_of(one, student);
-  root["solution"] = root_of(own_case(exercise, neighbour), neighbour)["solution"];
+  const Json other = root_of(own_case(exercise, neighbour), neighbour);
+  if (other.contains("impossible") != root.contains("impossible"))
+    return base::Error{"only one of them can be done"};
+  if (other.contains("solution")) root["solution"] = other["solution"];
   root.erase("wrong");
   return variant(exercise, one, std::move(root), normal_id(student));
 }

@@ -50,7 +50,7 @@ class Reader {
                                        "formerly", "refuted_by", "second_question", "reasons",
                                        "because",  "cases",      "experiment",      "lowest",
                                        "winner",   "several",    "table",           "generator",
-                                       "repair",   "level"}))
+                                       "repair",   "level",      "impossible"}))
       return;
     heading();
     exercise_.question = fields_.text(root_, "", "question", kMaxText, false);
@@ -100,7 +100,14 @@ class Reader {
     repair();
     if (const auto par = fields_.integer(root_, "", "par", 1, 1000))
       exercise_.par = static_cast<std::uint32_t>(*par);
-    if (!root_.contains("solution")) {
+    exercise_.impossible = fields_.text(root_, "", "impossible", kMaxText, false);
+    if (!exercise_.impossible.empty()) {
+      if (!exercise_.is_by_hand() || root_.contains("solution") || root_.contains("par"))
+        fields_.complain(
+            "impossible",
+            R"(expected "goals" and a scenario with a "start", and no "solution", "par" or "answers")");
+      exercise_.samples.push_back({{}, kCannotBeDone, ""});
+    } else if (!root_.contains("solution")) {
       fields_.miss("", {"solution"},
                    "the field \"solution\" is missing: the actions or the answer that solve the exercise");
     } else {
@@ -118,7 +125,7 @@ class Reader {
                    "\"second_question\" and \"reasons\" need each other, and a \"question\"");
     if (exercise_.answers.size() == 1)
       fields_.complain("answers", "expected at least two answers, got one");
-    if (exercise_.goals.empty() != (exercise_.par == 0))
+    if (exercise_.goals.empty() != (exercise_.par == 0) && exercise_.impossible.empty())
       fields_.miss("", {"goals", "par"},
                    "\"goals\" and \"par\", how many acts are enough, need each other");
   }
@@ -149,7 +156,8 @@ class Reader {
       fields_.miss("", {"exercise"},
                    "expected \"exercise\": 1, the version of the format; is this an exercise?");
     exercise_.title = fields_.text(root_, "", "title", 100, true);
-    exercise_.misconception = fields_.text(root_, "", "misconception", kMaxShort, true);
+    exercise_.misconception =
+        fields_.text(root_, "", "misconception", kMaxShort, !exercise_.scenario.start);
     exercise_.task = fields_.text(root_, "", "task", kMaxText, true);
     exercise_.refuted_by = fields_.text(root_, "", "refuted_by", kMaxShort, false);
   }
@@ -259,7 +267,8 @@ class Reader {
       const auto kind = static_cast<sim::Command::Kind>(i);
       actions.emplace_back(sim::describe(kind), kind);
     }
-    exercise_.allowed = lab::read_allowances(fields_, root_["allowed"], actions, 1000);
+    exercise_.allowed = lab::read_allowances(fields_, root_["allowed"], actions,
+                                             static_cast<std::int64_t>(lab::kMaxActions));
   }
 
   // The actions have the format of scenarios and are read by the same code.

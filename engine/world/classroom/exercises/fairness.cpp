@@ -8,6 +8,8 @@
 
 #include "base/prng.h"
 #include "classroom/exercises/retries.h"
+#include "classroom/exercises/start.h"
+#include "classroom/making/move_search.h"
 #include "classroom/quiz/trial.h"
 
 namespace raftarium::classroom {
@@ -16,12 +18,12 @@ namespace {
 
 constexpr std::uint32_t kPairs = 100;
 constexpr std::uint32_t kRandomTries = 200;
-constexpr std::uint32_t kSpareActions = 2;  // beyond par
 constexpr sim::TimeUs kLongestPauseUs = 1'500'000;
 
 std::string invented_student(std::uint32_t number) { return "student" + std::to_string(number); }
 
 bool copying_solves(const Exercise& exercise, std::uint32_t pair) {
+  if (!exercise.impossible.empty() && exercise.cases == 1) return true;
   const auto own = with_solution_of(exercise, invented_student(pair), invented_student(pair + 1));
   if (!own) return false;
   const auto work = perform(*own, own->samples.front());
@@ -63,7 +65,9 @@ void act_at_random(sim::Command::Kind kind, lab::Run& run, base::Prng& prng) {
 }
 
 bool chance_solves(const Exercise& own, base::Prng& prng) {
-  lab::Run run(std::make_shared<const lab::Scenario>(own.scenario));
+  lab::Timeline timeline(own.scenario);
+  go_to_start(timeline).finish();
+  lab::Run run = timeline.run();
   run.stop_telling();
   const sim::TimeUs end_us = own.scenario.end_us();
   std::size_t reached = 0;
@@ -80,7 +84,7 @@ bool chance_solves(const Exercise& own, base::Prng& prng) {
     return false;
   };
   std::vector<sim::Command::Kind> left = allowed_actions(own);
-  for (std::uint32_t done = 0; done < own.par + kSpareActions && !left.empty(); ++done) {
+  for (std::uint32_t done = 0; done < own.par + kSpareMoves && !left.empty(); ++done) {
     // Students also do several things while time stands still.
     const sim::TimeUs pause_us = prng.below(3) == 0 ? 0 : prng.between(1, kLongestPauseUs);
     if (solves_until(std::min(end_us, run.world().now_us() + pause_us))) return true;
@@ -226,6 +230,14 @@ Fairness fairness_of(const Exercise& exercise) {
       per_million += kMillion / (own.answers.size() * std::max<std::size_t>(own.reasons.size(), 1));
     }
     return {percent_of(copied, kPairs), percent_of(per_million / students, kMillion)};
+  }
+  if (!exercise.impossible.empty()) return {percent_of(copied, kPairs), 100};  // the claim needs no moves
+  if (exercise.is_by_hand() && exercise.goals.size() == 1) {
+    lab::Timeline timeline(exercise.scenario);
+    go_to_start(timeline).finish();
+    const MoveSearch found =
+        search_moves(timeline.run(), {exercise.goals.front().reached}, kQuickSearch).finish().front();
+    return {percent_of(copied, kPairs), found.percent_within(exercise.par + kSpareMoves)};
   }
   constexpr std::uint32_t kTriesEach = 5;
   std::uint32_t lucky = 0;

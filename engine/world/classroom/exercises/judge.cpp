@@ -1,17 +1,21 @@
 // Judges work by replaying it.
 
 #include <algorithm>
+#include <bitset>
 #include <ranges>
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "classroom/catalog/event_budget.h"
 #include "classroom/catalog/library.h"
 #include "classroom/exercises/exercise.h"
 #include "classroom/exercises/repair.h"
+#include "classroom/exercises/start.h"
 #include "classroom/game/game.h"
 #include "classroom/game/level.h"
+#include "classroom/making/move_search.h"
 #include "lab/scenario/release.h"
 #include "lab/telling/action_words.h"
 #include "lab/timeline/run.h"
@@ -46,6 +50,8 @@ std::string not_its_own(const Exercise& exercise, const lab::Scenario& recording
   if (got.seed != given.seed)
     return base::text("it was played with the seed ", got.seed, ", and this student's is ", given.seed,
                       ": another student's work, or another exercise");
+  if (exercise.scenario.start && !std::ranges::equal(got.names.given(), given.names.given()))
+    return "it was played with other servers than this student's: another student's work, or another exercise";
   if (as_given(recording) != as_given(exercise.scenario))
     return "the scenario in the recording differs from the exercise: the file was edited";
   return {};
@@ -53,6 +59,7 @@ std::string not_its_own(const Exercise& exercise, const lab::Scenario& recording
 
 // Counts the goals that have been reached now, in order.
 void look(const Exercise& exercise, const sim::World& world, Judgement& judgement) {
+  if (!counts_now(exercise, world)) return;
   while (judgement.reached < exercise.goals.size() &&
          exercise.goals[judgement.reached].reached.holds(world)) {
     if (++judgement.reached == exercise.goals.size()) judgement.time_us = world.now_us();
@@ -69,6 +76,11 @@ lab::Resumable<> play(const Exercise& exercise, const lab::Scenario& scenario, J
   for (std::uint64_t steps = 0; run.has_due(end_us, journal); ++steps) {
     if (steps == kMostSteps) {
       judgement.refused = "the recording is longer than any solution needs";
+      co_return;
+    }
+    if (const lab::JournalItem* item = run.due(journal);
+        item != nullptr && !has_started(scenario, run.world(), item->time_us)) {
+      judgement.refused = "it has a move before the start of the exercise";
       co_return;
     }
     run.step(journal);
@@ -153,6 +165,45 @@ std::string wrongly_told(const Exercise& exercise) {
   return all_unsaid ? "all broken promises are \"unsaid\", so nothing shows the bug" : "";
 }
 
+constexpr const char* kNeedsStart =
+    "students begin at time 0, before the saved run; give its scenario a \"start\", or use Make an exercise";
+
+// As a teacher gets it by saving what she has played.
+bool is_saved_run(const lab::Scenario& scenario) {
+  const auto is_by_hand = [](const lab::Action& action) {
+    return action.step || action.follows || sim::is_move(action.command);
+  };
+  return !scenario.start && (scenario.recording || std::ranges::any_of(scenario.actions, is_by_hand));
+}
+
+// Plays up to what the student sees first. Returns what is wrong with that, or an empty text.
+std::string wrong_with_start(const Exercise& exercise, bool searches) {
+  const lab::Scenario& scenario = exercise.scenario;
+  // Time stands still until such a question is answered, so it is about what the screen shows then.
+  if (exercise.states_answers() && exercise.table.empty() && scenario.cluster.logs.empty() &&
+      is_saved_run(scenario))
+    return base::text("the question is about an empty cluster: ", kNeedsStart);
+  if (!scenario.start) return {};
+  lab::Timeline timeline(scenario);
+  go_to_start(timeline).finish();
+  if (!has_started(scenario, timeline.world(), timeline.now_us()))
+    return "the run never reaches its \"start\"";
+  for (const lab::ActionMark& mark : *timeline.action_marks()) {
+    if (mark.state == lab::ActionMark::State::Failed && mark.action.skip.empty() &&
+        sim::is_move(mark.action.command))
+      return "a move before the start does not fit: " + mark.why;
+  }
+  if (!searches || exercise.impossible.empty() || exercise.goals.size() > 1) return {};
+  const MoveSearch found =
+      search_moves(timeline.run(), {exercise.goals.front().reached}, kQuickSearch).finish().front();
+  if (!found.solution) return {};
+  const auto work = perform(exercise, {*found.solution, "", ""});
+  if (!work || !judge(exercise, *work).solved)
+    return {};  // it needs a move that the exercise does not allow
+  return "it is called impossible, but the goal can be reached in " +
+         base::counted(count_moves(*found.solution), "move");
+}
+
 void judge_answer(const Exercise& exercise, const std::vector<Answer>& answers, const std::string& says,
                   Judgement& judgement) {
   const auto chosen = std::ranges::find(answers, says, &Answer::says);
@@ -205,13 +256,19 @@ std::vector<sim::Command::Kind> counted_by_link(const lab::Journal& journal) {
       one_way.erase(there);
       continue;
     }
-    one_way.push_back(&entry.command);
+    if (entry.command.peer != raft::kNone && !sim::is_move(entry.command))
+      one_way.push_back(&entry.command);
     kinds.push_back(entry.command.kind);
   }
   return kinds;
 }
 
 }  // namespace
+
+bool counts_now(const Exercise& exercise, const sim::World& world) {
+  return !exercise.scenario.start || (has_started(exercise.scenario, world, world.now_us()) &&
+                                      world.now_us() <= exercise.scenario.end_us());
+}
 
 std::vector<sim::Command::Kind> acts_of(const lab::Journal& journal) {
   std::vector<sim::Command::Kind> acts;
@@ -224,7 +281,13 @@ std::vector<sim::Command::Kind> acts_of(const lab::Journal& journal) {
 
 std::string beyond_allowed(const Exercise& exercise, const lab::Journal& journal) {
   const std::vector<sim::Command::Kind> acts = counted_by_link(journal);
+  const auto starts_anew = [](const lab::JournalItem& item) { return item.command.force_new_cluster; };
+  if (exercise.is_by_hand() && std::ranges::any_of(journal, starts_anew))
+    return "Forcing a new cluster is not allowed in this exercise.";
+  std::bitset<sim::kCommandKinds> seen;
   for (const sim::Command::Kind kind : acts) {
+    if (seen[static_cast<std::size_t>(kind)]) continue;
+    seen.set(static_cast<std::size_t>(kind));
     if (exercise.allowed.empty() && !sim::is_operation(kind) && kind != sim::Command::Kind::Decide)
       continue;
     const auto used = static_cast<std::uint32_t>(std::ranges::count(acts, kind));
@@ -268,6 +331,13 @@ namespace {
 lab::Resumable<Judgement> judge_round(const Exercise& exercise, const Work& work) {
   if (exercise.kind() == ExerciseKind::Repair) co_return judge_repair(exercise, work.answer);
   Judgement judgement;
+  if (exercise.is_by_hand() && work.answer == kCannotBeDone) {
+    if (work.recording) judgement.refused = not_its_own(exercise, *work.recording);
+    judgement.solved = !exercise.impossible.empty() && judgement.refused.empty();
+    judgement.says = exercise.impossible.empty() ? "It can be done. Look for the moves."
+                                                 : "Right. " + exercise.impossible;
+    co_return judgement;
+  }
   if (!exercise.goals.empty() || !exercise.level.empty()) {
     if (!work.recording || !work.recording->recording) {
       judgement.says = "Nothing was recorded.";
@@ -277,7 +347,10 @@ lab::Resumable<Judgement> judge_round(const Exercise& exercise, const Work& work
     if (!judgement.refused.empty()) co_return judgement;
     if (!exercise.level.empty()) co_return judge_game(exercise, *work.recording);
     const lab::Journal journal = lab::journal_of(*work.recording);
-    judgement.acts = static_cast<std::uint32_t>(acts_of(journal).size());
+    const auto is_press = [](const lab::JournalItem& item) { return item.press != lab::Press::Same; };
+    judgement.acts = exercise.is_by_hand()
+                         ? static_cast<std::uint32_t>(std::ranges::count_if(journal, is_press))
+                         : static_cast<std::uint32_t>(acts_of(journal).size());
     co_await play(exercise, *work.recording, judgement);
     if (!judgement.refused.empty()) co_return judgement;
     if (const std::string why = beyond_allowed(exercise, journal); !why.empty()) {
@@ -286,10 +359,11 @@ lab::Resumable<Judgement> judge_round(const Exercise& exercise, const Work& work
     }
     judgement.solved = judgement.reached == exercise.goals.size();
     if (!judgement.solved) co_return judgement;
-    judgement.says = judgement.acts <= exercise.par
+    judgement.says = judgement.acts <= exercise.par || exercise.par == 0
                          ? "Solved."
                          : "Solved with " + std::to_string(judgement.acts) +
-                               " actions. It can be done with " + std::to_string(exercise.par) + ".";
+                               (exercise.is_by_hand() ? " moves" : " actions") + ". It can be done with " +
+                               std::to_string(exercise.par) + ".";
   }
   if (const AnswerSet chosen = exercise.several ? chosen_in(exercise, work.answer) : 0; chosen != 0) {
     judge_several(exercise, chosen, judgement);
@@ -369,6 +443,7 @@ base::Result<Work> perform(const Exercise& exercise, const Sample& sample) {
   }
   if (exercise.goals.empty()) return work;
   lab::Timeline timeline(exercise.scenario);
+  go_to_start(timeline).finish();
   const sim::TimeUs end_us = exercise.scenario.end_us();
   std::size_t number = 0;
   for (const lab::Action& act : sample.acts) {
@@ -393,7 +468,7 @@ base::Result<Work> perform(const Exercise& exercise, const Sample& sample) {
     }
     const sim::TimeUs at_us = act.when ? timeline.now_us() + act.at_us : act.at_us;
     if (at_us > timeline.now_us()) timeline.run_until(at_us);
-    if (const auto done = timeline.act(command); !done) return fail(done.error().message);
+    if (const auto done = timeline.act(command, act.press); !done) return fail(done.error().message);
   }
   // Students submit when the last goal is reached, or give up at the end of the scenario.
   lab::Scenario so_far = timeline.recording(false);
@@ -449,8 +524,11 @@ std::vector<std::string> check(const Exercise& exercise, std::size_t students) {
     if (!own.goals.empty()) {
       const auto idle = perform(own, {});
       if (idle && judge(own, {"", idle->recording}).reached == own.goals.size())
-        complain("the goals are reached without doing anything");
+        complain(base::text("the goals are reached without doing anything",
+                            is_saved_run(own.scenario) ? base::text(": ", kNeedsStart) : ""));
     }
+    if (const std::string wrong_start = wrong_with_start(own, is_case); !wrong_start.empty())
+      complain(wrong_start);
     if (const std::string told = wrongly_told(own); !told.empty()) complain(told);
     for (std::size_t s = 0; s < own.samples.size(); ++s) {
       const Sample& sample = own.samples[s];

@@ -8,16 +8,39 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "hunt/common/failure.h"
 #include "hunt/explore/explore.h"
-#include "hunt/goals/goals.h"
 #include "hunt/random_runs/health.h"
 #include "hunt/random_runs/random_run.h"
 #include "hunt/random_runs/shorten.h"
 #include "hunt/random_runs/trial.h"
+#include "lab/scenario/typed_goal.h"
 
 namespace raftarium::hunt {
 
 namespace {
+
+struct Goal {
+  Target target;
+  std::string what;  // these two as in lab::TypedGoal
+  std::string note;
+};
+
+// A violation is a better target than its predicate, because the searches explain it.
+base::Result<Goal> read_goal(std::string_view text, const sim::World& world) {
+  using Typed = lab::TypedGoal::Kind;
+  const auto typed = lab::read_typed_goal(text, world);
+  if (!typed) return typed.error();
+  Target target{.from_us = world.now_us()};
+  if (typed->kind == Typed::TwoLeadersInTerm) {
+    target.only = Reason{Reason::Kind::Violation, sim::Property::ElectionSafety};
+  } else if (typed->kind == Typed::StaleRead) {
+    target.only = Reason{Reason::Kind::Violation, sim::Property::Linearizability};
+  } else if (typed->kind != Typed::AnyViolation) {
+    target.goal = typed->reached;
+  }
+  return Goal{std::move(target), typed->what, typed->note};
+}
 
 using GoOn = base::FunctionRef<bool(const std::string&)>;
 

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "lab/scenario/predicate_node.h"
+#include "lab/telling/narration_parts.h"
 #include "sim/first_follower.h"
 
 namespace raftarium::lab {
@@ -110,6 +111,12 @@ std::int64_t fact_of(const Subject& world, Fact fact) {
       return world.whole.now_us();
     case Fact::TimeMs:
       return world.whole.now_us() / 1000;
+    case Fact::StaleReads: {
+      std::int64_t stale = 0;
+      for (const sim::Request& read : world.whole.requests())
+        stale += read.mode == member::ReadMode::Linearizable && is_stale(world.whole, read) ? 1 : 0;
+      return stale;
+    }
     case Fact::Leaders:
     case Fact::MaxTerm:
       break;

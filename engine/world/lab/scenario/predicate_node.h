@@ -77,16 +77,17 @@ inline constexpr std::array<AttributeName, 23> kAttributes{
      {"backlog", Attribute::Backlog, Type::Number},   {"torn_bytes", Attribute::TornBytes, Type::Number},
      {"term_at", Attribute::TermAt, Type::Number}}};
 
-enum class Fact : std::uint8_t { Leaders, Violations, MaxTerm, Time, TimeMs };
+enum class Fact : std::uint8_t { Leaders, Violations, MaxTerm, Time, TimeMs, StaleReads };
 struct FactName {
   const char* name;
   Fact fact;
 };
-inline constexpr std::array<FactName, 5> kFacts{{{"leaders", Fact::Leaders},
+inline constexpr std::array<FactName, 6> kFacts{{{"leaders", Fact::Leaders},
                                                  {"violations", Fact::Violations},
                                                  {"max_term", Fact::MaxTerm},
                                                  {"time", Fact::Time},
-                                                 {"time_ms", Fact::TimeMs}}};
+                                                 {"time_ms", Fact::TimeMs},
+                                                 {"stale_reads", Fact::StaleReads}}};
 
 // The kinds of words. For example, no role is "crashed".
 enum class About : std::uint8_t { Role, Process, Request };

@@ -1,0 +1,127 @@
+// Writes a draft as an exercise file (assets/docs/teachers/exercise_format.md).
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/hash.h"
+#include "base/text.h"
+#include "classroom/exercises/exercise.h"
+#include "classroom/making/drafts.h"
+#include "classroom/making/move_search.h"
+#include "classroom/making/proofs.h"
+#include "json/field_reader.h"
+#include "lab/scenario/scenario_json.h"
+#include "lab/telling/grounds.h"
+
+namespace raftarium::classroom {
+namespace {
+
+using json::Json;
+
+// The question, and the goal without a full stop.
+std::pair<std::string, std::string> words_of_goal(const lab::TypedGoal& goal) {
+  using Typed = lab::TypedGoal::Kind;
+  switch (goal.kind) {
+    case Typed::EntryLost:
+      return {base::text("Can ", goal.subject, " be lost?"),
+              base::text("Another entry is committed at index ", goal.entry.index)};
+    case Typed::EntryCommitted:
+      return {base::text("Can ", goal.subject, " be committed?"),
+              base::text("Entry ", goal.entry.index, " of term ", goal.entry.term, " is committed")};
+    case Typed::Leads:
+      return {base::text("Can ", goal.subject, " become the leader?"), goal.subject + " wins an election"};
+    case Typed::TwoLeadersInTerm:
+      return {"Can two servers lead in one term?", "Two leaders have the latest term"};
+    case Typed::StaleRead:
+      return {"Can a read be stale?", "A linearizable read misses a write that was acknowledged before"};
+    case Typed::AnyViolation:
+    case Typed::Other:
+      break;
+  }
+  std::string says = goal.what.ends_with(goal.reached.text() + " holds") ? goal.reached.text()
+                                                                         : lab::as_sentence(goal.what);
+  if (says.ends_with('.')) says.pop_back();
+  return {"Can you reach the goal?", says};
+}
+
+Json file_of_goal(const Draft& draft, lab::Scenario& scenario) {
+  const auto [title, says] = words_of_goal(*draft.goal);
+  Json file{{"title", title},
+            {"goals", Json::array({{{"when", draft.goal->reached.text()}, {"says", says}}})}};
+  for (const sim::Command::Kind kind : kStudentMoves)
+    file["allowed"][sim::describe(kind)] = lab::kMaxActions;
+  if (draft.verdict == Draft::Verdict::Impossible) {
+    file["impossible"] = draft.detail;
+    return file;
+  }
+  file["par"] = count_moves(draft.solution);
+  file["solution"]["do"] =
+      lab::json_of({.cluster = scenario.cluster, .actions = draft.solution})["actions"];
+  // Others may need longer than the teacher did.
+  scenario.duration_us =
+      std::min(lab::kMaxDurationUs, scenario.duration_us + 2 * (draft.solved_us - scenario.start->at_us));
+  return file;
+}
+
+// The scenario goes on with the engine's trial, which students can play after their answer.
+Json file_of_question(const Question& question, const lab::Timeline& start, lab::Scenario& scenario) {
+  lab::Timeline trial = start.copy();
+  play(trial, question.shows);
+  scenario = trial.script();
+  scenario.start = start.scenario().start;
+  const bool has_trial = trial.event_count() > start.event_count();
+  const std::string because = question.because + (has_trial ? " Press Play to watch it." : "");
+  Json file{{"title", "What happens next?"}, {"because", "Right. " + because}};
+  for (std::size_t i = 0; i < question.choices.size(); ++i) {
+    file["answers"].push_back(
+        {{"says", question.choices[i]},
+         {"right", i == question.right},
+         {"why", i == question.right ? "Right." : "No. Look at the servers and their logs again."}});
+  }
+  file["solution"]["answer"] = question.choices[question.right];
+  return file;
+}
+
+std::string file_name_of(const std::string& title, const std::string& json) {
+  std::string name;
+  for (const char letter : title) {
+    const auto byte = static_cast<unsigned char>(letter);
+    if (std::isalnum(byte) != 0) name += static_cast<char>(std::tolower(byte));
+    if (std::isalnum(byte) == 0 && !name.ends_with('_')) name += '_';
+  }
+  base::Hasher hasher;
+  hasher.add(json);
+  return name + base::hex(hasher.digest()).substr(0, 6) + ".json";
+}
+
+}  // namespace
+
+base::Result<ExerciseFile> Drafts::file_of(const Draft& draft, const std::string& task,
+                                           const std::vector<std::string>& hints) const {
+  lab::Scenario scenario = start_.scenario();
+  Json file =
+      draft.goal ? file_of_goal(draft, scenario) : file_of_question(*draft.question, start_, scenario);
+  file["exercise"] = kExerciseVersion;
+  file["task"] = draft.goal ? "" : "Predict it from the picture.";
+  file[draft.goal ? "task" : "question"] = task.empty() ? draft.task : task;
+  for (const std::string& hint : hints) {
+    if (!hint.empty()) file["hints"].push_back(hint);
+  }
+  scenario.title = file["title"].get<std::string>();
+  file["scenario"] = lab::json_of(scenario);
+  const std::string text = json::dumped(file, 1) + '\n';
+  ExerciseFile made{file_name_of(scenario.title, text), text};
+  const auto exercise = read_exercise(made.name, made.json);
+  if (!exercise) return exercise.error();
+  const Exercise own = exercise_for(*exercise, "student");
+  const auto work = perform(own, own.samples.front());
+  if (!work) return base::Error{"Its solution does not work for students: " + work.error().message};
+  if (const Judgement judged = judge(own, *work); !judged.solved)
+    return base::Error{"Its solution does not work for students: " +
+                       (judged.refused.empty() ? judged.says : judged.refused)};
+  return made;
+}
+
+}  // namespace raftarium::classroom
