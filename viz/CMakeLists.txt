@@ -45,7 +45,7 @@ raftarium_module(
     panels/dialogs/fields.cpp panels/dialogs/file_prompt.cpp panels/dialogs/form.cpp panels/dialogs/help.cpp
     panels/dialogs/manual_links.cpp panels/dialogs/menu.cpp panels/dialogs/palette.cpp panels/dialogs/report.cpp
     panels/dock/clients.cpp panels/dock/disk.cpp panels/dock/dock.cpp panels/dock/metrics.cpp panels/dock/stores.cpp
-    panels/moves/move_menu.cpp panels/moves/move_rows.cpp panels/moves/moves_panel.cpp
+    panels/maker/maker_panel.cpp panels/moves/move_menu.cpp panels/moves/move_rows.cpp panels/moves/moves_panel.cpp
     panels/gallery/assignment.cpp panels/gallery/course.cpp panels/gallery/gallery.cpp panels/gallery/gallery_tiles.cpp
     panels/gallery/making_set.cpp panels/gallery/submission.cpp
     panels/inspector/inspector.cpp panels/inspector/link_sheet.cpp panels/inspector/member_sheet.cpp
@@ -80,7 +80,7 @@ raftarium_module(
     app/document/bookmark.cpp app/document/session_list.cpp
     app/document/view_json.cpp app/document/view_manager.cpp app/document/workbench.cpp
     app/editors/comparer.cpp app/editors/rule_runner.cpp app/editors/scenario_editor.cpp app/editors/settings_editor.cpp
-    app/editors/verdict_seeker.cpp
+    app/editors/exercise_maker.cpp app/editors/verdict_seeker.cpp
     app/student/catalog.cpp app/student/imported_tasks.cpp app/student/student_rounds.cpp app/student/student_work.cpp
     app/student/record_store.cpp app/student/student_record.cpp app/student/submission_desk.cpp
     figure/figure.cpp figure/figure_step.cpp figure/parts.cpp

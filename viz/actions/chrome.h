@@ -20,6 +20,10 @@
 #include "viz/actions/selection.h"
 #include "viz/actions/views.h"
 
+namespace raftarium::classroom {
+class Drafts;
+}
+
 namespace raftarium::viz {
 
 // The details in which two branches differ.
@@ -118,6 +122,7 @@ struct Card {
   bool finishes = false;  // the main button leaves the answer
   std::optional<Puzzle> puzzle{};
   bool can_dare = false;       // there is a puzzle to share without its solution
+  bool takes_prose = false;    // in its field, instead of an expression
   bool keeps_caption = false;  // even where a card usually takes its place
 };
 
@@ -163,6 +168,9 @@ struct Chrome {
   std::optional<Comparison> comparison;             // the last comparison
   std::shared_ptr<const lab::RuleVerdict> verdict;  // on the changed rules; null while there is none
   std::string verdict_progress;                     // of the search for it; empty if none runs
+  std::shared_ptr<const classroom::Drafts> drafts;  // of Make an exercise; null while the run plays
+  bool shows_solution = false;                      // of a draft, instead of its start
+  bool tries_draft = false;                         // the open exercise is one that the teacher is making
   FileMenu file_menu;
   SettingsAccess settings;
   std::optional<Card> card;

@@ -176,7 +176,8 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
                      cmd::ToggleBreakpoint{point.bit}});
   }
   for (const DockTab& tab : kDockTabs) {
-    if (selection.has_tab(tab.tab) && tab.tab != Tab::Moves)  // which has a control
+    if (selection.has_tab(tab.tab) && tab.tab != Tab::Moves &&
+        tab.tab != Tab::Exercise)  // which have controls
       lines.push_back({std::string("tab.") + tab.name, tab.shows, "", tab.tab});
   }
   for (const MemberView& member : frame.members) {

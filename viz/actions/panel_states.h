@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -236,6 +237,24 @@ struct SubmissionForm {
 };
 
 // The list of moves.
+// Of Make an exercise.
+struct MakerView {
+  bool is_open = false;  // the screen has this tab
+  bool predicts = false;
+  std::string chosen;  // Draft::label
+  std::string typed;   // a goal
+  // What the teacher has written, by Draft::label.
+  struct Wording {
+    std::string task;
+    std::vector<std::string> hints;
+  };
+  std::map<std::string, Wording, std::less<>> wordings;
+  enum class Writes : std::uint8_t { Nothing, Goal, Task, Hint } writes = Writes::Nothing;
+  std::size_t hint = 0;  // that is being written
+  std::string text;
+  bool takes_keyboard = false;
+};
+
 struct MovesView {
   bool offered = false;             // the screen has this tab
   bool has_opened = false;          // by itself, at the first move by hand

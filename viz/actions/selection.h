@@ -58,6 +58,7 @@ struct Selection {
   GalleryState gallery;
   SubmissionForm submission;
   MovesView moves;
+  MakerView maker;
   ShareState share;
 
   void open(Tab wanted) {
@@ -73,6 +74,7 @@ struct Selection {
   bool shows_code() const { return (narrow ? tab : side) == Tab::Code; }
   bool shows_answer() const { return (narrow ? tab : side) == Tab::Answer; }
   bool shows_moves() const { return (narrow ? tab : side) == Tab::Moves; }
+  bool shows_maker() const { return (narrow ? tab : side) == Tab::Exercise; }
   bool wants_dock() const { return dock.is_open || dock.high || tab != Tab::Logs || (narrow && violation); }
   bool wants_side() const {
     return asks_for_side || violation || (side != Tab::Story && side != Tab::Member);
@@ -90,6 +92,7 @@ struct Selection {
   bool shows_decisions() const { return shows_rules() || shows_code(); }
   bool has_tab(Tab which) const {
     if (which == Tab::Moves) return moves.offered;
+    if (which == Tab::Exercise) return maker.is_open;
     if (which == Tab::Answer) return answer != nullptr;
     return which == Tab::Rules ? rulebook.offered : which != Tab::Code || code.offered;
   }
@@ -106,11 +109,13 @@ struct Selection {
     code.trail.clear();
   }
   // Shows the selected thing in the side panel. Rules and Code stay if they have something to say about the thing,
-  // and the list of moves always.
+  // and the list of moves and Make an exercise always.
   void inspect() {
     chosen = true;
     const bool stays = shows_rules() || (shows_code() && message == 0);
-    if (side != Tab::Moves && (!stays || request_shown || link.from != raft::kNone)) side = Tab::Member;
+    if (side != Tab::Moves && side != Tab::Exercise &&
+        (!stays || request_shown || link.from != raft::kNone))
+      side = Tab::Member;
     follow_decisions();
     violation = false;
   }

@@ -7,7 +7,19 @@
 
 namespace raftarium::viz {
 
-enum class Tab : std::uint8_t { Logs, Answer, Moves, Story, Member, Rules, Code, Disk, Clients, Metrics };
+enum class Tab : std::uint8_t {
+  Logs,
+  Answer,
+  Moves,
+  Exercise,
+  Story,
+  Member,
+  Rules,
+  Code,
+  Disk,
+  Clients,
+  Metrics
+};
 
 struct DockTab {
   Tab tab;
@@ -21,10 +33,11 @@ struct DockTab {
 };
 
 // In the order of Tab.
-inline constexpr std::array<DockTab, 10> kDockTabs = {{
+inline constexpr std::array<DockTab, 11> kDockTabs = {{
     {Tab::Logs, "logs", "Logs", "Logs", "Show the logs", DockTab::Needs::Nothing},
     {Tab::Answer, "answer", "Answer", "Answer", "Show the open answer", DockTab::Needs::Nothing, true},
     {Tab::Moves, "moves", "Moves", "Moves", "Show the moves", DockTab::Needs::Nothing, true},
+    {Tab::Exercise, "exercise", "Exercise", "Exercise", "Make an exercise", DockTab::Needs::Nothing, true},
     {Tab::Story, "story", "Story", "Story", "Show the story", DockTab::Needs::Nothing, true},
     {Tab::Member, "member", "Server", "Server", "Show the inspector", DockTab::Needs::Nothing, true},
     {Tab::Rules, "rules", "Rules", "Rules", "Show the rules of Raft", DockTab::Needs::Nothing, true},

@@ -217,6 +217,7 @@ void App::draw_laboratory(double real_s) {
   chrome_.can_ask = is_of_runs && !is_led();
   chrome_.can_embed = host_.embed && is_of_runs && !is_led();
   chrome_.can_edit = bench_.activity().allows_edits() && !bench_.shows_preview();
+  if (maker_.follow()) wake();
   // Where a task hides the rules, their explanations would give it away.
   bench_.selection().story.offers_answers =
       is_of_runs && bench_.activity().rule_access() == RuleAccess::Live;

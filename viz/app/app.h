@@ -18,6 +18,7 @@
 #include "viz/app/activities/activity.h"
 #include "viz/app/activities/chapter_checker.h"
 #include "viz/app/dispatcher.h"
+#include "viz/app/editors/exercise_maker.h"
 #include "viz/app/editors/verdict_seeker.h"
 #include "viz/app/host.h"
 #include "viz/app/laboratory_panels.h"
@@ -185,9 +186,10 @@ class App : public CommandSink {
   Opener opener_{chrome_, bench_,    sessions_, catalog_, work_,   tasks_,
                  desk_,   settings_, comparer_, views_,   answers_};
   Sharing sharing_{host_, bench_, imported_, sessions_, views_};
+  ExerciseMaker maker_{host_, chrome_, bench_, catalog_, tasks_, sharing_};
   VerdictSeeker verdicts_{host_, chrome_, bench_};
   Dispatcher dispatcher_{{host_, chrome_, appearance_, bench_, sessions_, tasks_, desk_, editor_, settings_,
-                          comparer_, views_, opener_, sharing_, rules_, answers_,
+                          comparer_, views_, opener_, sharing_, rules_, answers_, maker_,
                           [this] { show_sessions(); }}};
   LaboratoryPanels panels_{bench_, catalog_, views_};
 };

@@ -168,6 +168,7 @@ void Dispatcher::dispatch(const Steering& steering) {
       [&](const cmd::ShareExercise& exercise) {
         bench.notices().report(to_.sharing.share_exercise(exercise));
       },
+      [&](cmd::MakeExercise wanted) { bench.notices().report(to_.maker.carry_out(wanted)); },
       [&](const cmd::Export& file) {
         if (!bench.is_loading()) return to_.sharing.export_file(file.word);
         bench.loader().then([this, file] { to_.sharing.export_file(file.word); }, "Nothing was exported.");
@@ -367,7 +368,8 @@ void Dispatcher::press_card(const cmd::CardCommand& command) {
       [&](cmd::CardButton button) {
         if (button == cmd::CardButton::Next) activity.next();
         if (button == cmd::CardButton::Back) activity.back();
-        if (button == cmd::CardButton::Leave) activity.leave();
+        if (button == cmd::CardButton::Leave)
+          to_.chrome.tries_draft ? open(to_.maker.way_back()) : activity.leave();
         if (button == cmd::CardButton::Hint) activity.hint();
         if (button == cmd::CardButton::StartOver) activity.start_over();
         if (button == cmd::CardButton::GiveUp) activity.give_up();

@@ -7,6 +7,7 @@
 #include "viz/app/appearance.h"
 #include "viz/app/document/opener.h"
 #include "viz/app/document/sharing.h"
+#include "viz/app/editors/exercise_maker.h"
 #include "viz/app/editors/rule_runner.h"
 #include "viz/app/editors/scenario_editor.h"
 
@@ -31,6 +32,7 @@ class Dispatcher {
     Sharing& sharing;
     RuleRunner& rules;
     AnswerRunner& answers;
+    ExerciseMaker& maker;
     std::function<void()> show_sessions;
   };
   explicit Dispatcher(const Parts& parts) : to_(parts) {}

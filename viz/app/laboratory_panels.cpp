@@ -98,15 +98,23 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
     sight.dock = sight.timeline = sight.settings = false;
     return;
   }
-  const bool plays_freely = bench_.chrome().can_hide_controls && bench_.chrome().can_edit;
+  const bool is_by_hand = is_exercise && frame.lists_moves;
+  const bool plays_freely = is_by_hand || (bench_.chrome().can_hide_controls && bench_.chrome().can_edit);
   const bool has_moves = plays_freely && frame.moves != nullptr && !frame.moves->columns.empty();
   sight.suggestions = plays_freely && (!sight.dock_open || (has_moves && !ui.narrow())) &&
                       (guide.has_few_controls || !ui.narrow() || !selection.presenting);
-  sight.by_hand =
-      plays_freely && !bench_.chrome().playing &&
-      (selection.shows_moves() || (has_moves && frame.waiting.is_by_hand &&
-                                   frame.moves->made_by(frame.event) == frame.moves->order.size()));
-  sight.side_tabs = !guide.has_few_controls || selection.side != Tab::Moves || selection.violation;
+  sight.by_hand = plays_freely && !bench_.chrome().playing &&
+                  (selection.shows_moves() || selection.shows_maker() ||
+                   (has_moves && frame.waiting.is_by_hand &&
+                    frame.moves->made_by(frame.event) == frame.moves->order.size()));
+  const bool has_own_title =
+      selection.side == Tab::Exercise || (selection.side == Tab::Moves && guide.has_few_controls);
+  sight.side_tabs = !has_own_title || selection.violation;
+  if (is_by_hand) {
+    sight.by_hand = true;
+    sight.dock = sight.dock_open;
+    sight.side_tabs = selection.side != Tab::Moves || selection.violation;
+  }
   if (guide.has_few_controls) hide_unwanted_panels(sight, bench_.chrome(), selection);
   if (guide.is_taken_over && !sight.compares && !(ui.narrow() && sight.dock_open)) sight.suggestions = true;
   bench_.selection().guide.suggests_write = sight.suggestions && !bench_.chrome().card &&
@@ -115,7 +123,8 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   sight.hall = selection.presenting;
   if (!sight.hall) return;
   if (!guide.has_few_controls && (!selection.chosen || selection.subject() == Subject{}) &&
-      !selection.shows_decisions() && !selection.shows_answer() && !selection.shows_moves())
+      !selection.shows_decisions() && !selection.shows_answer() && !selection.shows_moves() &&
+      !selection.shows_maker())
     sight.inspector = sight.story = sight.properties = sight.code = sight.reading = false;
   // A card needs the room of settings that it is not about.
   if (bench_.chrome().card && access != SettingsAccess::Kind::Named && !sight.compares)

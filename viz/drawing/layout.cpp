@@ -216,9 +216,11 @@ void place_card(Layout& out, Rect& rest, float card, Sight& sight) {
     const bool has_transport = sight.fixed_card ? sight.playback : !sight.still;
     // A longer card grows as far as the stage keeps its least height.
     const bool asks = sight.fixed_card && sight.still && !has_transport;  // so its answers get that room
-    const float bars = (sight.dock ? kTransport : 0) + (asks ? 0 : kTransport);
+    const bool has_moves = sight.fixed_card && sight.by_hand;
+    const float bars = (sight.dock || has_moves ? kTransport : 0) + (asks ? 0 : kTransport);
     const float limit = std::max(most, rest.h - kLeastStage - bars);
     out.card = rest.cut_bottom(std::clamp(card, sight.fixed_card ? most : 0.0F, limit));
+    if (has_moves) out.suggestions = rest.cut_bottom(kNarrowSuggestions);
     // On a low phone the stage makes room for the tabs, which are the only way to the logs.
     if (sight.dock && rest.h >= kLeastStage + kTransport) out.tabs = rest.cut_bottom(kTouchTarget);
     // A lesson's card has the room of the timeline, which carries the clock.

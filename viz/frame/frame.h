@@ -309,6 +309,7 @@ struct Frame {
   std::shared_ptr<const lab::MoveList> moves;       // the same as a list; null if those are
   lab::Records<lab::StoryLine> whole_story;         // past and future, if requested
   bool is_replay = false;                           // somebody else has made the moves
+  bool lists_moves = false;                         // the screen offers the list of moves
   bool editable = false;                            // the user may change the actions
   std::vector<lab::BranchView> branches;
   lab::BranchId branch = 0;

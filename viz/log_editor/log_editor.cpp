@@ -12,28 +12,16 @@
 #include "viz/actions/keyboard.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/log_table.h"
+#include "viz/drawing/scrolled.h"
 
 namespace raftarium::viz {
 namespace {
 
-constexpr float kUnboundedHeight = 100'000;
 constexpr Button kPlayButton{
     "table.play", "Play from here", "Watch a cluster with these logs and the settings above.",
     "",           Icon::None,       Button::Style::Primary};
 // By TableQuestion.
 constexpr std::array<const char*, 4> kAskedInLinks = {"occur", "elect", "safe", "repair"};
-
-// `draw` gets the width of `area` without its margins, and returns the height that it took.
-template <class Draw>
-void draw_scrolled(const char* name, const Rect& area, float margin, const Draw& draw) {
-  ImGui::SetCursorScreenPos(im(area.min()));
-  ImGui::BeginChild(name, {area.w, area.h}, ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
-  const Vec2 origin = vec(ImGui::GetCursorScreenPos());
-  const float height = draw(Rect{origin.x, origin.y, area.w - 4, kUnboundedHeight}.inset(margin, margin));
-  ImGui::SetCursorScreenPos(im(origin));
-  ImGui::Dummy({1, height + 2 * margin});
-  ImGui::EndChild();
-}
 
 std::size_t leader_row_in(const LinkParts& link) {
   return static_cast<std::size_t>(number_in(link.value("leader")).value_or(1) - 1);

@@ -97,7 +97,7 @@ void ClusterScreen::follow_violations(const Frame& frame) {
 // The list opens at the first move by hand, unless that was made in the inspector, which it would replace.
 void ClusterScreen::follow_moves(const Frame& frame, const Ui& ui) {
   MovesView& view = selection_.moves;
-  view.offered = frame.moves != nullptr && frame.editable;
+  view.offered = frame.moves != nullptr && frame.lists_moves;
   if (!view.offered || !selection_.shows_moves()) view.writes = MovesView::Writes::Nothing;
   if (!view.offered || !selection_.shows_moves()) view.inserts = false;
   if (!view.offered || view.has_opened || ui.narrow() || !chrome_.can_hide_controls) return;

@@ -39,6 +39,9 @@ void draw_side(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
   } else if (has_tab && open == Tab::Moves) {
     ui.begin_area(Area::Story);
     draw_moves({frame, chrome, selection, commands, ui, layout.side});
+  } else if (has_tab && open == Tab::Exercise) {
+    ui.begin_area(Area::Story);
+    draw_maker({frame, chrome, selection, commands, ui, layout.side});
   } else if (has_tab && open == Tab::Answer) {
     ui.begin_area(Area::Card);
     draw_answer({frame, chrome, selection, commands, ui, layout.side});

@@ -88,7 +88,8 @@ const Frame& TimelineSource::frame(const Looking& looking) {
   if (filter_ == nullptr) return frame_;
   filter_->trim(frame_);
   frame_.editable = filter_->allows_edits();
-  if (frame_.editable) return frame_;
+  frame_.lists_moves = filter_->lists_moves();
+  if (frame_.lists_moves) return frame_;
   frame_.actions.reset();
   frame_.moves.reset();
   return frame_;

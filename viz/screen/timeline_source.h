@@ -28,6 +28,7 @@ class FrameFilter {
   virtual void trim(Frame& /*frame*/) const {}
   // If false, frames have no actions either, because those to come would give answers away.
   virtual bool allows_edits() const { return false; }
+  virtual bool lists_moves() const { return allows_edits(); }
   virtual RuleAccess rule_access() const { return RuleAccess::Live; }
   virtual bool shows_decision() const { return rule_access() == RuleAccess::Live; }
   virtual bool shows_focus() const { return !is_quiet(); }

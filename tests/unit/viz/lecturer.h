@@ -131,11 +131,13 @@ class Lecturer : public FreePlayer {
 
   std::vector<NodeId> ids;
 
- private:
+  // The last one that was copied.
   static std::string& link_of_lecturer() {
     static std::string link;
     return link;
   }
+
+ private:
   static Host host_for(std::string& link) {
     Host host;
     host.share = [&link](const std::string& shared) { link = shared; };

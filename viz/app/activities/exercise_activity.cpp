@@ -3,11 +3,16 @@
 #include <algorithm>
 #include <utility>
 
+#include "classroom/exercises/start.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
 namespace {
 
+constexpr const char* kTimeStandsStill =
+    "The clock goes no further in this exercise. Deliver messages and make timers expire by hand.";
+constexpr const char* kWrongClaimCounts =
+    "Try as often as you like, but a wrong \"It cannot be done\" loses the point.";
 constexpr double kLongestGapS = 0.1;  // a longer gap between two pictures was not spent on the exercise
 
 // A bit for each kind of command that Exercising::refusal() can accept.
@@ -29,14 +34,20 @@ std::uint64_t allowed_acts_of(const classroom::Exercise& exercise) {
 
 void ExerciseActivity::begin() {
   bench().playback().pause();
-  bench().playback().set_speed(kUsualSpeed);
+  bench().playback().set_speed(own().scenario.start ? kAutoSpeed : kUsualSpeed);
   // The stage must not invite actions where the task is to watch.
   bench().selection().guide.mode = own().goals.empty() ? Guidance::Mode::Task : Guidance::Mode::FreePlay;
   bench().selection().guide.allowed_acts = allowed_acts_of(own());
   // A prediction only plays its run. The other kinds move in time, and a fault is looked for in all panels.
   using Kind = classroom::ExerciseKind;
   bench().sight().timeline = own().kind() != Kind::Predict;
-  bench().sight().story = own().kind() == Kind::FindBug || own().kind() == Kind::Repair;
+  bench().sight().story =
+      own().kind() == Kind::FindBug || own().kind() == Kind::Repair || own().is_by_hand();
+  if (own().scenario.start) {
+    classroom::go_to_start(timeline()).finish();
+    if (own().is_by_hand() && !bench().selection().narrow) bench().selection().open(Tab::Moves);
+    return show();
+  }
   // The ring shows only the end of each log.
   const bool lacks_logs = !timeline().scenario().cluster.logs.empty() && !bench().selection().stage.rows;
   if (own().states_answers() || lacks_logs) bench().selection().open(Tab::Logs);
@@ -62,6 +73,7 @@ void ExerciseActivity::show() {
   Card card = progress_.card();
   const Chrome& chrome = bench().chrome();
   card.is_uncounted = needs_id_;
+  if (chrome.tries_draft) card.leave = "Back to editing";
   if (progress_.solved()) offer_what_follows(own(), chrome, card);
   if (own().has_rounds() && chrome.is_done(own().name) && !progress_.solved())
     card.text.insert(card.text.begin(), lab::paragraph(text::kOnlyPractice));
@@ -74,7 +86,9 @@ void ExerciseActivity::show() {
     const classroom::SubmittedWork* stored = work_.find(own().name);
     const bool has_failed = stored != nullptr && stored->revision == own().revision &&
                             classroom::fails_at_first(own(), *stored);
-    const char* terms = has_failed && !progress_.solved() ? text::kFirstWasWrong : text::kOnlyFirstCounts;
+    const char* terms = has_failed && !progress_.solved() ? text::kFirstWasWrong
+                        : own().is_by_hand()              ? kWrongClaimCounts
+                                                          : text::kOnlyFirstCounts;
     card.text.insert(card.text.begin(), lab::paragraph(terms, lab::Phrase::Face::Strong));
     if (has_failed && progress_.solved()) card.verdict += std::string(" ") + text::kNotAtFirst;
   }
@@ -173,7 +187,7 @@ void ExerciseActivity::play(std::int64_t to_us) {
   const bool is_at_end = timeline().now_us() >= end_us;
   if ((news && progress_.solved()) || is_at_end) bench().playback().pause();
   if (!news) {
-    if (is_at_end) bench().say(text::kExerciseIsOver, false);
+    if (is_at_end) bench().say(own().is_by_hand() ? kTimeStandsStill : text::kExerciseIsOver, false);
     return;
   }
   if (own().goals.empty()) bench().playback().set_speed(kUsualSpeed);  // choose() had made it faster
@@ -181,7 +195,18 @@ void ExerciseActivity::play(std::int64_t to_us) {
   show();
 }
 
+void ExerciseActivity::acted(const sim::Command& command, bool on_new_branch) {
+  FreePlay::acted(command, on_new_branch);
+  if (!own().is_by_hand() || !progress_.look(timeline())) return;
+  keep_submission();
+  show();
+}
+
 void ExerciseActivity::moved() {
+  if (own().is_by_hand() && timeline().now_us() > own().scenario.end_us()) {
+    timeline().seek_time(own().scenario.end_us());
+    bench().say(kTimeStandsStill, false);
+  }
   progress_.look_again(timeline());
   keep_submission();
   show();
@@ -195,6 +220,11 @@ void ExerciseActivity::begin_picture(double real_s) { progress_.spend(std::min(r
 
 void ExerciseActivity::trim(Frame& frame) const {
   if (progress_.is_quiet()) progress_.keep_quiet(frame);
+  if (!own().scenario.start) return;
+  // The first caption, which would repeat the card's title.
+  frame.scenario_title = "The clock stands still.";
+  frame.scenario_description =
+      own().is_by_hand() ? "Click a server or a waiting message to make a move." : "";
 }
 
 }  // namespace raftarium::viz

@@ -29,6 +29,7 @@ class ExerciseActivity : public FreePlay {
 
   void play(std::int64_t to_us) override;
   void moved() override;
+  void acted(const sim::Command& command, bool on_new_branch) override;
   bool waits_for_answer() const override { return progress_.waits_for_answer(); }
   // Edit logs would answer the question about the table.
   bool has_secrets() const override { return own().states_answers() && !progress_.is_settled(); }
@@ -55,6 +56,7 @@ class ExerciseActivity : public FreePlay {
   // Restores the student's answer to an exercise that they have solved before.
   void show_solved();
   bool allows_edits() const override { return false; }
+  bool lists_moves() const override { return own().is_by_hand(); }
 
  private:
   const classroom::Exercise& own() const { return progress_.exercise(); }

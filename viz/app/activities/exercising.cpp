@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings.h"
 #include "base/text.h"
+#include "base/writing_systems.h"
 #include "classroom/exercises/repair.h"
+#include "classroom/exercises/start.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -68,11 +71,25 @@ void Exercising::add_streak(Card& card) const {
   card.hint = text::kSubmit;
 }
 
+void Exercising::add_claim(Card& card) const {
+  using Mark = Card::Choice::Mark;
+  if (!solved()) card.button.clear();  // each move is judged
+  if (solved() && own_reason_.empty()) return;
+  const Mark judged = solved() ? Mark::Right : Mark::Wrong;
+  card.choices = {{!own_reason_.empty() ? judged
+                   : claims_            ? Mark::Chosen
+                                        : Mark::None,
+                   classroom::kCannotBeDone}};
+  card.takes_prose = claims_ && own_reason_.empty();
+  if (card.takes_prose) card.field = "Why not? Your teacher will read this.";
+}
+
 Card Exercising::card() const {
   Card card;
   card.shape = Card::Shape::Task;
   card.title = own_.title;
-  card.text.push_back(lab::paragraph(own_.task + enough(own_.par)));
+  card.text.push_back(lab::paragraph(
+      own_.task + enough(own_.is_by_hand() ? 0 : own_.par)));  // that would tell that it can be done
   if (repairs()) {
     const lab::ChangeableRule& rule = classroom::rule_to_repair(own_);
     const std::string_view broken = lab::expression_in_force(rule, own_.scenario.cluster);
@@ -125,6 +142,7 @@ Card Exercising::card() const {
   card.back = text::kStartAgain;
   card.leave = text::kLeaveExercise;
   if (own_.has_rounds()) add_streak(card);
+  if (own_.is_by_hand()) add_claim(card);
   return card;
 }
 
@@ -140,6 +158,11 @@ void offer_what_follows(const classroom::Exercise& solved, const Chrome& chrome,
 }
 
 void Exercising::choose(std::size_t answer, const lab::Timeline& timeline) {
+  if (own_.is_by_hand() && !solved()) {
+    claims_ = !claims_;
+    own_reason_.clear();
+    return judgement_.reset();
+  }
   const bool is_reason = shows_reasons();
   const std::vector<classroom::Answer>& answers = is_reason ? own_.reasons : own_.answers;
   if (answer >= answers.size() || !shows_answers() || is_settled()) return;
@@ -163,6 +186,17 @@ void Exercising::choose(std::size_t answer, const lab::Timeline& timeline) {
 }
 
 void Exercising::write(const std::string& expression, const lab::Timeline& timeline) {
+  if (claims_ && !solved() && !base::trimmed(expression).empty()) {
+    constexpr std::size_t kMaxReason = 2000;  // characters
+    syntax_error_ = base::character_count(expression) > kMaxReason
+                        ? base::text("Please use at most ", kMaxReason, " characters.")
+                        : "";
+    if (!syntax_error_.empty()) return;
+    own_reason_ = expression;
+    if (first_answer_.empty()) first_reason_ = own_reason_;
+    first_answer_ = classroom::kCannotBeDone;
+    return check(timeline);
+  }
   if (!repairs() || solved()) return;
   syntax_error_ = classroom::syntax_error(own_, expression);
   if (!syntax_error_.empty() || expression == expression_) return;
@@ -177,9 +211,12 @@ bool Exercising::look(const lab::Timeline& timeline) {
     if (over) check(timeline);
     return over;
   }
+  if (!classroom::counts_now(own_, timeline.world())) return false;
   const std::size_t before = reached_;
   while (reached_ < own_.goals.size() && own_.goals[reached_].reached.holds(timeline.world())) ++reached_;
   if (reached_ == before) return false;
+  claims_ = false;
+  own_reason_.clear();
   judgement_.reset();
   if (all_reached() && own_.answers.empty()) check(timeline);
   return true;
@@ -188,12 +225,18 @@ bool Exercising::look(const lab::Timeline& timeline) {
 void Exercising::look_again(const lab::Timeline& timeline) {
   if (solved() || own_.goals.empty()) return;
   reached_ = classroom::judge(own_, {"", timeline.recording(false)}).reached;
+  if (!own_reason_.empty()) claims_ = false;
+  own_reason_.clear();
   judgement_.reset();
   if (all_reached() && own_.answers.empty()) check(timeline);
 }
 
 void Exercising::answer_again(const classroom::Work& work, const lab::Timeline& timeline) {
   if (repairs()) return write(work.answer, timeline);
+  if (own_.is_by_hand() && work.answer == classroom::kCannotBeDone) {
+    claims_ = true;
+    return write(work.reason, timeline);
+  }
   if (!shows_answers() || solved()) return;
   for (std::size_t i = 0; i < own_.answers.size(); ++i) {
     if (own_.answers[i].says == work.answer) chosen_ = i;
@@ -207,6 +250,8 @@ void Exercising::answer_again(const classroom::Work& work, const lab::Timeline& 
 
 std::string Exercising::refusal(const lab::Timeline& timeline, const sim::Command& command) const {
   if (waits_for_answer() || (own_.goals.empty() && !finds_bug())) return text::kOnlyPredict;
+  if (!classroom::has_started(own_.scenario, timeline.world(), timeline.now_us()))
+    return "This moment is before the start of the exercise. Step forward, or press Start over.";
   lab::Journal journal = lab::journal_of(timeline.recording(false));
   journal.push_back({0, 0, command});
   return classroom::beyond_allowed(own_, journal);
@@ -223,6 +268,7 @@ void Exercising::submit(const lab::Timeline& timeline, std::uint32_t attempts) {
   classroom::Work& work = submission_->work;
   work.answer = chosen_ ? own_.answers[*chosen_].says : classroom::answer_of(own_, ticked_);
   if (repairs()) work.answer = expression_;
+  if (!own_reason_.empty()) work = {classroom::kCannotBeDone, std::nullopt, own_reason_};
   work.round = own_.round;
   work.streak = streak_;
   if (reason_) work.reason = own_.reasons[*reason_].says;

@@ -30,7 +30,8 @@ class Exercising {
     return own_.goals.empty() && !finds_bug() && !(own_.states_answers() ? is_settled() : has_answered());
   }
   void choose(std::size_t answer, const lab::Timeline& timeline);
-  // Judges an expression for the rule to repair. A syntax error is explained, and is not an attempt.
+  // Judges an expression for the rule to repair. A syntax error is explained, and is not an attempt. In an exercise by
+  // hand, the text is the reason why it cannot be done.
   void write(const std::string& expression, const lab::Timeline& timeline);
   void hint() { ++hints_; }
   // Call after each step of the world. Returns true if there is something new to say.
@@ -73,6 +74,7 @@ class Exercising {
   void submit(const lab::Timeline& timeline, std::uint32_t attempts);
 
   void add_streak(Card& card) const;
+  void add_claim(Card& card) const;
 
   classroom::Exercise own_;
   std::vector<std::string> streak_;    // right answers to the rounds before
@@ -81,6 +83,8 @@ class Exercising {
   std::optional<std::size_t> chosen_;  // answer
   classroom::AnswerSet ticked_ = 0;    // instead of `chosen_`, if there are several right answers
   std::optional<std::size_t> reason_;
+  bool claims_ = false;       // the student has chosen "It cannot be done"
+  std::string own_reason_;    // for that claim, once it has been given
   std::string expression_;    // the last one that was judged
   std::string syntax_error_;  // in the last one that was typed; empty if it has none
   std::string first_answer_;

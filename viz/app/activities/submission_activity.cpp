@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "classroom/exercises/start.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -66,6 +67,7 @@ void SubmissionActivity::choose(std::size_t submission) {
   }
   if (!bench().has_cluster()) return;
   timeline().seek_event(0);
+  classroom::go_to_start(timeline()).finish();
   bench().playback().play();
   show();
 }
@@ -93,7 +95,10 @@ void SubmissionActivity::show() {
     if (!known) card.verdict = kOpenAssignmentFirst;
     if (is_late) card.verdict += std::string(" ") + text::kNotAtFirst;
     card.is_good = mark == Mark::Right;
-    if (!one.work.answer.empty()) card.verdict = "\"" + one.work.answer + "\" " + card.verdict;
+    const bool has_reason = one.work.answer == classroom::kCannotBeDone;
+    if (!one.work.answer.empty())
+      card.verdict =
+          "\"" + one.work.answer + (has_reason ? ": " + one.work.reason : "") + "\" " + card.verdict;
   }
   add_turns(card);
   card.leave = text::kEnough;

@@ -93,6 +93,7 @@ struct TopMenu {
     if (chrome.can_share && chrome.card && chrome.card->can_dare)
       rows.push_back({"dare", "Dare a friend: copy it unsolved", "", "", "", "", cmd::Share{true}});
     add("embed");
+    if (chrome.can_share) add("edit.exercise");
     add_export(kExports.front());
     rows.push_back({"exports", "Files and assignments …", "", "", "", "", Opens{"exports"}});
   }

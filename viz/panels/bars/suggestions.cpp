@@ -160,6 +160,7 @@ void draw_suggestions(const DockRoom& room) {
   const float height = ui.narrow() ? kTouchTarget : 32;
   const bool is_wide = area.w >= 560;
   Rect row = area.inset(is_wide ? 22 : 8, 0).cut_top(height).moved({0, ui.narrow() ? 4.0F : 2.0F});
+  if (chrome.shows_exercise()) return draw_move_buttons(room, row);  // a suggestion would be a hint
   const Guidance& guide = selection.guide;
   // A lesson's card has a button of its own.
   if (guide.is_taken_over && !guide.is_lesson()) {

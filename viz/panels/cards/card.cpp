@@ -162,8 +162,9 @@ void draw_verdict(const Card& card, Ui& ui, const Rect& area) {
 void draw_card_field(const Card& card, CommandSink& commands, Ui& ui, Rect row) {
   const Theme& theme = ui.theme();
   std::string& text = ui.kept<CardProse>().written;
-  const char* label = takes_expression(card) ? text::kCheck : "Search";
-  const Pen pen = takes_expression(card) ? ui.mono(type::kSmall, theme.text) : pen_of_card(ui, theme.text);
+  const char* label = card.takes_prose ? "Answer" : takes_expression(card) ? text::kCheck : "Search";
+  const Pen pen = takes_expression(card) && !card.takes_prose ? ui.mono(type::kSmall, theme.text)
+                                                              : pen_of_card(ui, theme.text);
   const Rect go = row.cut_right(ui.button_width(label));
   row.cut_right(6);
   const Written written = ui.text_field(row, {"card.field", pen, theme.ground, card.field}, text);

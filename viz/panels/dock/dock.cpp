@@ -77,6 +77,8 @@ void draw_dock(const DockRoom& in) {
       return draw_code(in);
     case Tab::Moves:
       return draw_moves(in);
+    case Tab::Exercise:
+      return draw_maker(in);
     case Tab::Disk:
       return draw_disk(in.frame, in.selection, in.commands, in.ui, in.area);
     case Tab::Clients:

@@ -227,8 +227,9 @@ class MovesPanel {
     ImGui::BeginChild("moves", {body.w, body.h}, ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
     const Vec2 origin = vec(ImGui::GetCursorScreenPos());
     const float width = body.w - 22;
-    const float top = origin.y + (ui_.narrow() ? kTouchTarget + 2 : 2);
-    if (ui_.narrow()) draw_title({origin.x + 8, origin.y, width, kTouchTarget});
+    const bool has_title = ui_.narrow() && frame_.editable;
+    const float top = origin.y + (has_title ? kTouchTarget + 2 : 2);
+    if (has_title) draw_title({origin.x + 8, origin.y, width, kTouchTarget});
     PlacedMoveRows& placed = ui_.kept<PlacedMoveRows>();
     placed.follow(room_, width);
     const std::vector<MoveRow>& rows = placed.rows;
@@ -345,7 +346,8 @@ class MovesPanel {
     if (row.kind == RowKind::Note)
       return {is_secret ? Words("A note") : text_of_note(list_, row), {}, theme.text};
     if (row.kind == RowKind::Line) return {Words(row.words), {}, theme.muted};
-    if (row.kind == RowKind::Start) return {"Replay starts here", {}, theme.accent};
+    if (row.kind == RowKind::Start)
+      return {frame_.editable ? "Replay starts here" : "You start here", {}, theme.accent};
     const PlacedMoveRows::Texts& texts = ui_.kept<PlacedMoveRows>().texts_of(frame_, row);
     if (row.kind == RowKind::Setup || row.kind == RowKind::Clock) {
       const Words outcome = row.is_unfolded || is_secret ? Words() : Words(texts.outcome);
@@ -387,8 +389,8 @@ class MovesPanel {
     const RowWords words = words_of(row);
     if (row.kind == RowKind::Start) return draw_start(area, words);
     const float side = ui_.narrow() ? kTouchTarget : kMoveLine + 2 * kMovePadding;
-    const bool has_menu =
-        row.kind == RowKind::Move || row.kind == RowKind::Action || row.kind == RowKind::Note;
+    const bool has_menu = frame_.editable && (row.kind == RowKind::Move || row.kind == RowKind::Action ||
+                                              row.kind == RowKind::Note);
     Rect body = area;
     const Rect fold = body.cut_left(can_unfold(row) ? kMoveTextX + 12 : 0);
     const Rect more = body.cut_right(has_menu ? side : 0);
@@ -473,6 +475,7 @@ void draw_moves(const DockRoom& room) {
   if (room.frame.moves == nullptr) return;
   MovesPanel panel(room);
   Rect rest = room.area;
+  if (!room.frame.editable) return panel.draw_rows(rest);
   if (!ui.narrow()) panel.draw_title(rest.cut_top(46).inset(10, 0));
   if (panel.has_banner()) panel.draw_banner(rest.cut_top(ui.narrow() ? kTouchTarget : 34).inset(10, 0));
   const Rect foot = rest.cut_bottom(ui.narrow() ? kTouchTarget + 6 : 52);
