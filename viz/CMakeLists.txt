@@ -64,7 +64,7 @@ raftarium_module(
     experiment/answer_panel.cpp experiment/chart_panel.cpp experiment/experiment_popups.cpp
     experiment/experiment_view.cpp experiment/losses_panel.cpp experiment/question_list.cpp experiment/study.cpp
     log_editor/answers_panel.cpp log_editor/grid_panel.cpp log_editor/log_editor.cpp log_editor/paste_report.cpp
-    log_editor/table_draft.cpp log_editor/table_exercise.cpp
+    log_editor/table_draft.cpp
     app/app.cpp app/dispatcher.cpp app/laboratory_panels.cpp app/notices.cpp
     app/activities/activity.cpp app/activities/answer_activity.cpp app/activities/answer_rounds.cpp
     app/activities/answer_runner.cpp app/activities/assigned_scenario_activity.cpp app/activities/chapter_checker.cpp

@@ -20,6 +20,7 @@
 #include "bench/bench.h"
 #include "bench/heap.h"
 #include "classroom/catalog/library.h"
+#include "classroom/making/drafts.h"
 #include "lab/timeline/play.h"
 #include "search/search.h"
 #include "viz/app/app.h"
@@ -390,6 +391,40 @@ void measure_moves(bench::Report& report) {
   report.add({what + "a frame after 10,000, against 100", "times", bench::at_most(2), many.frame_ms / few.frame_ms});
 }
 
+// From the command to the verdicts on the usual goals. The leader of five servers crashes amid a write.
+void measure_verdicts(bench::Report& report) {
+  const std::string what = "Make an exercise: ";
+  if (!report.wants(what)) return;
+  const Context context;
+  viz::Host host = host_with_all_controls();
+  host.now_s = bench::cpu_seconds;
+  viz::App app(host);
+  lab::Timeline run(classroom::built_in_scenario("first_election").value());
+  run.run_until(2'000'000);
+  CHECK(run.act({.kind = sim::Command::Kind::Put, .key = "x", .value = "1"}).ok(), "no write");
+  run.run_until(2'040'000);
+  CHECK(run.act({.kind = sim::Command::Kind::Crash, .node = run.world().leader()}).ok(), "no crash");
+  app.workbench().put({std::move(run), "verdicts"});
+  app.set_playing(false);
+  for (int i = 0; i < 3; ++i) draw(app);
+  app.steer(viz::cmd::MakeExercise::Open);
+  const auto is_searching = [&] {
+    const auto& drafts = app.workbench().chrome().drafts;
+    return drafts == nullptr || drafts->goals().empty() ||
+           std::ranges::contains(drafts->goals(), classroom::Draft::Verdict::Searching, &classroom::Draft::verdict);
+  };
+  double all_ms = 0;
+  double longest_ms = 0;
+  for (int frames = 0; is_searching() || frames < 100; ++frames) {
+    const bool counts = is_searching();
+    const double ms = ms_of([&] { draw(app); });
+    all_ms += counts ? ms : 0;
+    longest_ms = std::max(longest_ms, ms);
+  }
+  report.add({what + "all verdicts for five servers", "ms", bench::at_most(2000), all_ms});
+  report.add({what + "the longest frame", "ms", bench::at_most(100), longest_ms});
+}
+
 void measure_board(bench::Report& report) {
   const std::string metric = "a move on the open board after 1,600 moves";
   if (!report.wants(metric)) return;
@@ -501,6 +536,7 @@ int main(int argc, char** argv) {
   measure_comparison(report);
   measure_long_document(report);
   measure_moves(report);
+  measure_verdicts(report);
   measure_board(report);
   measure_search(report, options->repeats);
   return report.finish();

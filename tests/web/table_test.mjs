@@ -42,9 +42,10 @@ test('a link survives a reload, and three clicks make an exercise of it', async 
   await lab.ready();
   await lab.place('table.cell.7.11');
   await lab.click('table.exercise');
-  await lab.click('table.elect.exercise');
-  const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('table.preview.share')]);
+  await lab.click('maker.draft.1');
+  const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('maker.save')]);
   assert.equal(JSON.parse(await readFile(await file.path(), 'utf8')).solution.answer, 'Leader, a, c, d');
+  await lab.click('maker.link');
   await lab.page.locator('#share[open]').waitFor();
   await lab.page.goto(await lab.page.locator('#share-link').inputValue());
   await lab.ready();

@@ -32,8 +32,8 @@ async function saved(lab, click) {
 
 async function makeAssignment(teacher) {
   await teacher.click('table.exercise');
-  await teacher.click('table.elect.exercise');
-  await saved(teacher, () => teacher.click('table.preview.share'));
+  await teacher.click('maker.draft.1');
+  await teacher.click('maker.link');
   await teacher.page.locator('#share[open]').getByRole('button', { name: 'Close' }).click();
   await drop(teacher, [['monday.json', scenario]]);
   await teacher.until('the scenario', ({ frame }) => frame.members.length === 3);

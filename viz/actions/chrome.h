@@ -41,7 +41,8 @@ struct Card {
   struct Choice {
     enum class Mark : std::uint8_t { None, Chosen, Right, Wrong } mark = Mark::None;
     std::string says;
-    std::string note{};  // in a round: why it has failed
+    std::string note{};              // in a round: why it has failed
+    bool is_one_of_several = false;  // others can be chosen with it
   };
   struct Goal {
     std::string says;

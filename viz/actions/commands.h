@@ -156,7 +156,6 @@ struct Redo {};
 // That the scenario or the lesson comments on. `skips`: to the answer before or after this one.
 struct ToMoment { Direction direction; bool skips = false; };
 struct Share { bool dares = false; bool is_moment = false; };  // a puzzle without its solution; no replay
-struct ShareExercise { std::string file; std::string json; bool saves = true; };  // copies a link for students
 enum class MakeExercise : std::uint8_t { Open, WatchSolution, Try, CopyLink, Assign, Save };  // of this moment
 struct Export { std::string word; };  // of kExports (exports.h)
 struct ToggleTheme {};
@@ -176,9 +175,9 @@ struct Steering
     : std::variant<cmd::Move, cmd::Pace, cmd::Branching, cmd::ChangeSettings, cmd::RollOutSettings,
                    cmd::RuleCommand, cmd::AnswerCommand, cmd::ScriptCommand, cmd::ViewCommand, cmd::Opening,
                    cmd::CardCommand, cmd::ByHand, cmd::Undo, cmd::Redo, cmd::ToMoment, cmd::Share,
-                   cmd::ShareExercise, cmd::MakeExercise, cmd::Export, cmd::ToggleTheme,
-                   cmd::ToggleControls, cmd::ToggleBreakpoint, cmd::ToggleSlowMotion, cmd::Quiz,
-                   cmd::BreakThis, cmd::PlayAs, cmd::Say> {
+                   cmd::MakeExercise, cmd::Export, cmd::ToggleTheme, cmd::ToggleControls,
+                   cmd::ToggleBreakpoint, cmd::ToggleSlowMotion, cmd::Quiz, cmd::BreakThis, cmd::PlayAs,
+                   cmd::Say> {
   using variant::variant;
   // Defined in commands.cpp, because they take seconds to compile in each unit that instantiates them.
   Steering(const Steering& other);

@@ -239,7 +239,8 @@ struct SubmissionForm {
 // The list of moves.
 // Of Make an exercise.
 struct MakerView {
-  bool is_open = false;  // the screen has this tab
+  bool is_open = false;      // the screen has this tab
+  bool is_of_table = false;  // it is a dialog over Edit logs instead
   bool predicts = false;
   std::string chosen;  // Draft::label
   std::string typed;   // a goal

@@ -186,7 +186,7 @@ class App : public CommandSink {
   Opener opener_{chrome_, bench_,    sessions_, catalog_, work_,   tasks_,
                  desk_,   settings_, comparer_, views_,   answers_};
   Sharing sharing_{host_, bench_, imported_, sessions_, views_};
-  ExerciseMaker maker_{host_, chrome_, bench_, catalog_, tasks_, sharing_};
+  ExerciseMaker maker_{host_, chrome_, bench_, catalog_, tasks_, sharing_, views_};
   VerdictSeeker verdicts_{host_, chrome_, bench_};
   Dispatcher dispatcher_{{host_, chrome_, appearance_, bench_, sessions_, tasks_, desk_, editor_, settings_,
                           comparer_, views_, opener_, sharing_, rules_, answers_, maker_,

@@ -165,9 +165,6 @@ void Dispatcher::dispatch(const Steering& steering) {
           to_.sharing.share(share.is_moment);
         }
       },
-      [&](const cmd::ShareExercise& exercise) {
-        bench.notices().report(to_.sharing.share_exercise(exercise));
-      },
       [&](cmd::MakeExercise wanted) { bench.notices().report(to_.maker.carry_out(wanted)); },
       [&](const cmd::Export& file) {
         if (!bench.is_loading()) return to_.sharing.export_file(file.word);

@@ -279,7 +279,7 @@ void LaboratoryPanels::popups(const PanelRoom& room) {
   draw_top_menus(frame, chrome, selection, commands, ui);
   draw_branch_list(own_frame(room), selection, commands, ui);
   if (chrome.view == View::Measure) views_.chart().draw_popups(selection, commands, ui);
-  if (chrome.view == View::Logs) views_.editor().draw_popups(commands, ui);
+  if (chrome.view == View::Logs) draw_maker_dialog({frame, chrome, selection, commands, ui, {}});
   for (const char* name : {"gallery", "make_set", "palette", "ask_raft", "hand_in", "course"}) {
     if (selection.open_popup == name) catalog_.refresh();
   }

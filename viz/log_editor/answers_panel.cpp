@@ -222,27 +222,4 @@ float draw_table_answers(const EditorRoom& room, const Rect& area) {
   return reasons.rest.y - area.y;
 }
 
-std::optional<TableQuestion> choose_table_question(const EditorRoom& room, bool asked) {
-  Ui& ui = room.ui;
-  const Vec2 size{340, 56 + 4 * (room.control() + 6)};
-  if (!ui.open_popup("table.questions", asked, {}, size, true)) return std::nullopt;
-  const Vec2 corner = vec(ImGui::GetCursorScreenPos());
-  Rect rest = Rect{corner.x, corner.y, ImGui::GetWindowWidth(), size.y}.inset(14, 10);
-  draw_text(ui.list(), ui.semibold(type::kLarge, ui.theme().text), {rest.x, rest.cut_top(36).center().y},
-            "Ask your students");
-  std::optional<TableQuestion> chosen;
-  for (const QuestionRow& row : kQuestionRows) {
-    const Words words =
-        row.question == TableQuestion::Repair
-            ? "What will " + Words(room.draft.table().name(room.draft.row())) + " do as the leader?"
-            : Words(row.words);
-    if (ui.button(rest.cut_top(room.control()), {Words(row.name) + ".exercise", words, "", ""}))
-      chosen = row.question;
-    rest.cut_top(6);
-  }
-  if (chosen) ImGui::CloseCurrentPopup();
-  ui.close_popup();
-  return chosen;
-}
-
 }  // namespace raftarium::viz

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "classroom/making/table_exercise.h"
 #include "tables/commits.h"
 #include "tables/contradictions.h"
 #include "tables/elections.h"
@@ -14,10 +15,11 @@
 #include "tables/repair.h"
 #include "tables/safety.h"
 #include "viz/log_editor/table_draft.h"
-#include "viz/log_editor/table_exercise.h"
 #include "viz/panels/panels.h"
 
 namespace raftarium::viz {
+
+using classroom::TableQuestion;
 
 struct TableAnswers {
   std::vector<tables::Contradiction> contradictions;
@@ -74,8 +76,5 @@ inline constexpr const char* kGridStop = "table.grid";
 // columns do not fit, it shows those around the cursor.
 float draw_table_grid(const EditorRoom& room, const Rect& area);
 float draw_table_answers(const EditorRoom& room, const Rect& area);
-
-// A pop-up with the four questions. Returns the one that was chosen.
-std::optional<TableQuestion> choose_table_question(const EditorRoom& room, bool asked);
 
 }  // namespace raftarium::viz

@@ -86,38 +86,6 @@ void LogEditor::draw(CommandSink& commands, Ui& ui, const Rect& area, bool has_a
   for (cmd::SetTable& edit : draft_.take_edits()) commands.steer(std::move(edit));
 }
 
-void LogEditor::draw_popups(CommandSink& commands, Ui& ui) {
-  const EditorRoom room = room_for(commands, ui);
-  const auto question = choose_table_question(room, std::exchange(wants_exercise_, false));
-  const base::Status made = question ? make_exercise(*question) : base::Status();
-  room.report(made);
-  draw_preview(room, question && made.ok());
-}
-
-void LogEditor::draw_preview(const EditorRoom& room, bool asked) {
-  Ui& ui = room.ui;
-  if (!ui.open_popup("table.preview", asked, {}, {560, 460}, true)) return;
-  const Vec2 corner = vec(ImGui::GetCursorScreenPos());
-  Rect rest = Rect{corner.x, corner.y, ImGui::GetWindowWidth(), ImGui::GetWindowHeight()}.inset(14, 10);
-  draw_text(ui.list(), ui.semibold(type::kLarge, ui.theme().text), {rest.x, rest.cut_top(36).center().y},
-            "Preview of the exercise");
-  ButtonFlow buttons{room, rest.cut_bottom(room.control())};
-  rest.cut_bottom(10);
-  draw_scrolled("preview", rest, 0, [&](const Rect& area) {
-    if (asked) ImGui::SetScrollY(0);
-    ui.scroll_by_keys("table.preview.text", rest);
-    preview_.lay_out(1, exercise_.preview, ui, type::kBody, area.w - 12);
-    preview_.draw(ui, area.min());
-    return preview_.height();
-  });
-  const bool shares = buttons.press(
-      {"table.preview.share", "Copy link and save", "", "", Icon::None, Button::Style::Primary});
-  wants_exercise_ = buttons.press({"table.preview.back", "Back", "", ""});
-  if (shares) room.commands.steer(cmd::ShareExercise{exercise_.name, exercise_.json});
-  if (shares || wants_exercise_) ImGui::CloseCurrentPopup();
-  ui.close_popup();
-}
-
 // In the order of the events, because a slow picture may get several characters and keys at once.
 void LogEditor::take_grid_keys(Ui& ui) {
   for (const ImGuiInputEvent& event : ImGui::GetCurrentContext()->InputEventsTrail) {
@@ -264,8 +232,8 @@ float LogEditor::draw_tools(const EditorRoom& room, const Rect& area) {
     draft_.toggle_crash();
   if (press("clear", "Clear", "Empty all logs.")) draft_.replace({std::vector<tables::Row>(servers)});
   if (press("copy", "Copy", "Copy the table as text.", "Ctrl + C")) copy();
-  if (press("exercise", "Make an exercise", "Get a link for your students, and a file for grading."))
-    wants_exercise_ = true;
+  if (press("exercise", "Make an exercise", "Ask your students one of these questions."))
+    room.commands.steer(cmd::MakeExercise::Open);
   flow.at = {area.x, flow.bottom() + 16};
   const Pen label = ui.regular(type::kBody, ui.theme().muted);
   draw_text(ui.list(), label, {area.x, flow.at.y + room.control() / 2}, "Examples");
@@ -304,15 +272,11 @@ void LogEditor::draw_keypad(Ui& ui, const Rect& area) {
   }
 }
 
-base::Status LogEditor::make_exercise(TableQuestion question) {
-  if (question == TableQuestion::Occur && search_)
-    return base::Error{"The search for a history has not ended yet."};
-  auto file = exercise_of(shown_.table(), question, shown_.row(),
-                          answers_.occurrence ? &*answers_.occurrence : nullptr, rules_);
-  if (!file) return file.error();
-  exercise_ = std::move(*file);
-  preview_ = {};
-  return {};
+std::shared_ptr<classroom::Drafts> LogEditor::drafts() const {
+  auto occurrence = answers_.occurrence;
+  if (!occurrence && !search_)
+    occurrence = tables::can_occur(shown_.table());  // a contradiction has spared the search
+  return std::make_shared<classroom::Drafts>(shown_.table(), shown_.row(), occurrence, rules_);
 }
 
 std::string LogEditor::link() const {

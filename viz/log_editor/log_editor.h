@@ -4,13 +4,14 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "base/result.h"
-#include "viz/drawing/prose.h"
+#include "classroom/making/drafts.h"
 #include "viz/log_editor/editor_parts.h"
 #include "viz/log_editor/paste_report.h"
 
@@ -43,7 +44,8 @@ class LogEditor {
   bool take_keys(Ui& ui, CommandSink& commands);
   // A run may take the place of the answers.
   void draw(CommandSink& commands, Ui& ui, const Rect& area, bool has_answers);
-  void draw_popups(CommandSink& commands, Ui& ui);
+  // The exercises about the table.
+  std::shared_ptr<classroom::Drafts> drafts() const;
 
  private:
   void take_grid_keys(Ui& ui);
@@ -55,8 +57,6 @@ class LogEditor {
   void draw_first_tools(const EditorRoom& room, ButtonFlow& flow);
   float draw_tools(const EditorRoom& room, const Rect& area);
   void draw_keypad(Ui& ui, const Rect& area);
-  base::Status make_exercise(TableQuestion question);
-  void draw_preview(const EditorRoom& room, bool asked);
   void paste_clipboard(const EditorRoom& room);
   void copy();
   void show_example(const base::Error& refusal);
@@ -70,15 +70,12 @@ class LogEditor {
   std::uint64_t refused_ = 0;   // version of the draft that is shown instead
   std::uint64_t answered_ = 0;  // version of the draft
   TableAnswers answers_;
-  ExerciseFile exercise_;  // the last one that was made
-  Prose preview_;
   std::optional<tables::HistorySearch> search_;  // nullopt once it has its answer
   TableQuestion question_ = TableQuestion::Occur;
   std::size_t leader_ = 0;
   std::string shown_logs_;  // the last link of show_logs(); the selected row stays until it changes
   sim::WorldConfig rules_ = lab::paper_cluster();
-  int drawn_in_ = 0;             // number of the last picture that showed it
-  bool wants_exercise_ = false;  // its button was pressed in this picture
+  int drawn_in_ = 0;  // number of the last picture that showed it
 };
 
 }  // namespace raftarium::viz

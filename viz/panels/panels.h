@@ -58,6 +58,7 @@ bool draw_tab(Ui&, const Rect& area, std::string_view name, std::string_view lab
 // Blue words that work as a button, from the left end of `row`.
 bool link_button(Ui& ui, Rect& row, std::string_view name, std::string_view words);
 void draw_moves(const DockRoom&);
+void draw_maker_dialog(const DockRoom&);  // the same as draw_maker(), over the table of Edit logs
 void draw_maker(const DockRoom&);  // Make an exercise
 void draw_metrics(const Frame&, Ui&, const Rect& area);
 // The scenarios, as a pop-up or, while nothing is open, in the whole window.

@@ -123,7 +123,8 @@ std::string students_told(const GradeBook& book) {
     if (!grade.solved) out << ": " << base::printable(grade.says);
     out << '\n';
     if (!grade.reason.empty())
-      out << "    " << classroom::kCannotBeDone << ", because: " << base::printable(grade.reason) << '\n';
+      out << "    " << classroom::kCannotBeDone
+          << ", because (not graded): " << base::printable(grade.reason) << '\n';
     if (!grade.replay.empty()) out << "    Replay: " << grade.replay << '\n';
   }
   return out.take();

@@ -27,7 +27,7 @@ raftarium_module(
     catalog/own_tasks.cpp catalog/reading.cpp
     exercises/exercise_own.cpp exercises/exercise_read.cpp exercises/fairness.cpp exercises/generated_case.cpp
     exercises/judge.cpp exercises/repair.cpp exercises/retries.cpp exercises/start.cpp
-    making/draft_file.cpp making/drafts.cpp making/move_search.cpp making/proofs.cpp
+    making/draft_file.cpp making/drafts.cpp making/move_search.cpp making/proofs.cpp making/table_exercise.cpp
     game/episode_builder.cpp game/game.cpp game/level.cpp game/level_episodes.cpp game/mistakes.cpp game/safeguards.cpp
     game/shortcuts.cpp game/decision_point.cpp game/decision_prompts.cpp game/decision_rules.cpp
     lessons/goal_fields.cpp lessons/lesson.cpp lessons/lesson_check.cpp lessons/lesson_fields.cpp
@@ -42,7 +42,7 @@ raftarium_module(
     catalog/content.h catalog/content_runs.h catalog/course.h catalog/event_budget.h catalog/former.h catalog/library.h
     catalog/own_tasks.h catalog/reading.h
     exercises/exercise.h exercises/fairness.h exercises/generated_case.h exercises/repair.h exercises/start.h
-    making/drafts.h making/move_search.h making/proofs.h
+    making/drafts.h making/move_search.h making/proofs.h making/table_exercise.h
     game/game.h game/level.h game/mistakes.h game/shortcuts.h game/decision_point.h
     lessons/goals.h lessons/lesson.h lessons/lesson_check.h lessons/lesson_fields.h
     open_board/aftermath.h open_board/board.h open_board/moves.h open_board/outlook.h open_board/puzzle.h

@@ -46,7 +46,7 @@ raftarium_module(
     scenario/action.h scenario/regions.h scenario/rollout.h scenario/sites.h scenario/trigger.h
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
     telling/backlogs.h telling/campaigns.h telling/livelock.h telling/narration_waits.h telling/rules.h
-    telling/recoveries.h telling/stalls.h
+    telling/ground_truth.h telling/recoveries.h telling/stalls.h
     timeline/action_tracker.h timeline/causes.h timeline/kept_session.h timeline/moments.h timeline/play.h
     timeline/pending_triggers.h timeline/run.h timeline/timeline.h timeline/trace.h
     scenario/sheet_rules.h scenario/given_settings.h scenario/overriding_actions.h

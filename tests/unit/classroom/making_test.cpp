@@ -143,6 +143,13 @@ TEST_CASE(
   const auto all = drafts_of(committed);
   EXPECT(goal_named(*all, "x=1 is lost").detail.contains("because it is committed"));
   EXPECT_FALSE(std::ranges::contains(all->goals(), "x=1 is committed", &Draft::label));
+
+  // Only the leader knows of the commit, and it crashes.
+  lab::Timeline forgotten = after_write(0);
+  while (!forgotten.world().checkers().committed_term(raft::Index(1))) forgotten.step_event();
+  REQUIRE(forgotten.act(act(Act::Crash, raft::NodeId(1))).ok());
+  EXPECT(goal_named(*drafts_of(forgotten, "x=1 is committed"), "x=1 is committed").verdict ==
+         Verdict::Unfit);
 }
 
 TEST_CASE(
@@ -153,6 +160,9 @@ TEST_CASE(
   EXPECT(verdict(after_crash(2, R"(, "bugs": ["log_not_compared"])"), "x=1 is lost") == Verdict::Possible);
   EXPECT(verdict(after_crash(2, R"(, "bugs": ["second_vote"])"), "Two leaders in one term") !=
          Verdict::Impossible);
+  lab::Timeline unconfirmed = after_write(0, R"(, "bugs": ["read_without_quorum"])");
+  unconfirmed.run_until(2'000'000);
+  EXPECT(verdict(unconfirmed, "A read is stale") == Verdict::Possible);
   lab::Scenario leased = starting_here(after_crash(0));
   leased.cluster.lease_reads = leased.cluster.check_quorum = true;
   leased.actions.resize(1);

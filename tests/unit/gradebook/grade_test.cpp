@@ -97,7 +97,8 @@ TEST_CASE("the report has a student's own reason as text, and a link to their mo
         (replay && replay->recording->digest == ada.exercises.front().work.recording->recording->digest));
   }
   const std::string report = students_told(book);
-  EXPECT((report.contains("It cannot be done, because: One vote") && !report.contains('\x1b')));
+  EXPECT(
+      (report.contains("It cannot be done, because (not graded): One vote") && !report.contains('\x1b')));
   EXPECT(report.contains("    Replay: ?replay="));
 }
 

@@ -129,8 +129,8 @@ bool had_uncommitted(const Said& s, std::uint64_t first, std::uint64_t last) {
          (was.hard_state.commit.value() + 1 == first && was.last_index.value() == last);
 }
 
-// True if a request of the candidate, which is named first, describes a log for which `holds` is true. `holds` also gets
-// the end of the voter's log. Unless the line says otherwise, the candidate's log still ends like that.
+// True if a request of the candidate, which is named first, describes a log for which `holds` is true. That also
+// gets the end of the voter's log. Unless the line says otherwise, the candidate's log is unchanged.
 template <class Holds>
 bool compares_logs(const Said& s, const Holds& holds) {
   const raft::Status now = status(s.after, s.who());

@@ -65,7 +65,8 @@ TEST_CASE("a delivery by hand says what its receiver has decided, and why") {
       election() + on_server("timeout", 2) + on_server("heartbeat", 1) + delivery(1, 2, "Heartbeat");
   const std::tuple<std::string, std::string, const char*> cases[] = {
       {kPaper, on_server("timeout", 1) + delivery(1, 2, "Vote"),
-       "S1's RequestVote to S2 arrives. S2 moves on to term 1. S2 votes for S1. It had not yet voted in this term. Their "
+       "S1's RequestVote to S2 arrives. S2 moves on to term 1. S2 votes for S1. "
+       "It had not yet voted in this term. Their "
        "logs are equally up to date."},
       {R"("members": 3)", pre_votes + delivery(2, 1, "PreVoteResp") + delivery(3, 1, "PreVoteResp"),
        "S3's pre-vote for S1 arrives. S1 ignores S3's reply. It no longer counts these votes."},
@@ -90,7 +91,8 @@ TEST_CASE("a delivery by hand says what its receiver has decided, and why") {
        election() + delivery(1, 2, "App") + delivery(2, 1, "AppResp") + delivery(1, 3, "App") +
            action("transfer", R"("from": "S1", "to": "S2")") + delivery(1, 2, "TimeoutNow") +
            delivery(2, 3, "Vote"),
-       "S2's RequestVote to S3 arrives. S3 moves on to term 2. S3 votes for S2. It had not yet voted in this term. Their "
+       "S2's RequestVote to S3 arrives. S3 moves on to term 2. S3 votes for S2. "
+       "It had not yet voted in this term. Their "
        "logs are equally up to date. In a leadership transfer, it votes although it has just heard from its "
        "leader."}};
   for (const auto& [cluster, actions, line] : cases) {

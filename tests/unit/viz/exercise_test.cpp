@@ -172,11 +172,11 @@ TEST_SUITE("exercises on the screen") {
     Screen student;
     REQUIRE(student.app().open_exercise("safe_entries").ok());
     student.draw(3);
-    EXPECT(student.region("panel.dock").h > student.region("stage").h);
+    EXPECT((student.app().workbench().selection().stage.rows && student.region("stage").h > 550));
     EXPECT(student.region("card.choice.4").y == student.region("card.choice.0").y);
     EXPECT(student.region("card.choice.9").y == student.region("card.choice.5").y);
     EXPECT_FALSE(student.has("panel.story"));
-    EXPECT(student.words_in("panel.caption") == student.frame().scenario_title + "\n");
+    EXPECT(student.words_in("panel.caption") == "The clock stands still until you answer.\n");
     student.click("transport.play");
     student.draw(3);
     EXPECT(student.frame().time_us == 0);

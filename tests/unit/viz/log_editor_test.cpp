@@ -251,14 +251,16 @@ TEST_SUITE("log editor") {
     EXPECT(first.hard_state.term == raft::Term(8));
   }
 
-  TEST_CASE("log editor: an exercise's link and file follow its preview") {
+  TEST_CASE("log editor: an exercise's link and file follow the chosen question") {
     TableUser user("?logs=figure_7");
     user.screen.click("table.exercise");
-    user.screen.click("table.safe.exercise");
-    user.screen.click("table.preview.back");
-    user.screen.click("table.elect.exercise");
+    user.screen.draw(3);
+    user.screen.click("maker.draft.2");
+    user.screen.click("maker.draft.1");
+    EXPECT(user.screen.sentence_in("maker.detail").starts_with("Right answer: Leader, a, c, d"));
     EXPECT(user.file.empty());
-    user.screen.click("table.preview.share");
+    user.screen.click("maker.save");
+    user.screen.click("maker.link");
     EXPECT(user.file.contains("\"exercise\""));
     REQUIRE(user.screen.app().open_link(user.clipboard).ok());
     user.screen.draw(3);

@@ -141,6 +141,21 @@ TEST_SUITE("make an exercise") {
     EXPECT((teacher.frame().event == event && !teacher.chrome().shows_solution));
   }
 
+  TEST_CASE("a question about generated logs has one picture, whose servers tick its boxes") {
+    Asker student("?exercise=possible_leaders");
+    EXPECT(((!student.has("panel.dock") || student.region("panel.dock").empty()) &&
+            student.app().workbench().selection().stage.rows));
+    for (const char* server : {"member.2", "member.4", "member.2", "member.5"}) {
+      student.click(server);
+      student.draw(2);
+    }
+    std::string ticked;
+    for (const Card::Choice& choice : student.card().choices)
+      ticked += choice.mark == Card::Choice::Mark::Chosen ? choice.says : "";
+    EXPECT(ticked == "S4S5");
+    student.proofread();
+  }
+
   TEST_CASE("a typed goal gets a verdict, and a question goes into an assignment") {
     Author teacher(1);
     teacher.reach("maker.other");

@@ -59,8 +59,10 @@ TEST_SUITE("a new assignment") {
   TEST_CASE("the link of an exercise that is made from a table counts first answers") {
     StudentDevice device;
     Asker teacher("?logs=figure_7", {1280, 800}, device.host());
-    for (const char* button : {"table.exercise", "table.elect.exercise", "table.preview.share"})
+    for (const char* button : {"table.exercise", "maker.draft.1", "maker.link"}) {
       teacher.click(button);
+      teacher.draw(3);
+    }
     EXPECT(gradebook::read_assignment("link", device.link, {}).value().counts_first);
     Asker student(device.link);
     EXPECT(student.card().text.front().phrases.front().text.ends_with("only your first answer counts."));

@@ -297,7 +297,7 @@ TEST_SUITE("the student's record") {
     EXPECT((idle.card().whose == "ben" && idle.app().notice().contains("ben")));
     const classroom::Exercise own =
         classroom::exercise_for(*classroom::find_exercise("four_servers"), "ben");
-    EXPECT(idle.frame().scenario_title == own.scenario.title);
+    EXPECT(idle.frame().seed == own.scenario.cluster.seed);
     switch_to(busy);
     choose_answer(busy, own.answers.at(classroom::is_right(own, own.answers[0]) ? 1 : 0).says);
     switch_to(idle);

@@ -171,7 +171,7 @@ TEST_SUITE("replays") {
     EXPECT(viewer.view("playing") == "true");
   }
 
-  TEST_CASE("Share has five items, and a title that the keyboard can edit") {
+  TEST_CASE("Share has six items, and a title that the keyboard can edit") {
     SharedReplay shared;
     ReplaySender sender(shared);
     sender.open_share_menu();
@@ -183,7 +183,7 @@ TEST_SUITE("replays") {
     const std::vector<std::string> all = sender.regions();
     EXPECT(std::ranges::count_if(all, [](const std::string& name) {
              return name.starts_with("share.") && name != "share.title";
-           }) == 5);
+           }) == 6);
     sender.key(ImGuiKey_Tab);
     sender.type("Lost & found #2?");
     sender.key(ImGuiKey_Enter);

@@ -385,7 +385,7 @@ TEST_SUITE("layout") {
       return shown + "blue: " + blue_buttons(student);
     };
     EXPECT(parts("four_servers") == "blue: ");
-    EXPECT(parts("longest_log") == "row.1 blue: ");
+    EXPECT(parts("longest_log") == "blue: ");
     EXPECT(parts("fastest_failover") == "blue: card.measure");
     EXPECT(parts("confirmed_and_gone") == "timeline tab.disk tab.story blue: transport.play");
     EXPECT(parts("split_vote") == "timeline blue: card.next");

@@ -30,6 +30,21 @@ std::uint64_t allowed_acts_of(const classroom::Exercise& exercise) {
   return acts;
 }
 
+// Whether the stage's rows can show these logs whole. Only the table has room for long ones, and a look for gaps.
+bool fit_into_rows(const classroom::Exercise& exercise) {
+  constexpr std::size_t kMaxEntries = 12;
+  const std::vector<std::vector<raft::Term>>& logs = exercise.scenario.cluster.logs;
+  return !exercise.scenario.start && exercise.table.empty() && !logs.empty() && logs.size() <= 7 &&
+         std::ranges::all_of(logs, [](const auto& log) { return log.size() <= kMaxEntries; });
+}
+
+bool has_servers_to_tick(const classroom::Exercise& exercise) {
+  const sim::WorldConfig& cluster = exercise.scenario.cluster;
+  return exercise.several && std::ranges::all_of(exercise.answers, [&](const classroom::Answer& answer) {
+           return cluster.names.find(answer.says, cluster.members).has_value();
+         });
+}
+
 }  // namespace
 
 void ExerciseActivity::begin() {
@@ -45,17 +60,30 @@ void ExerciseActivity::begin() {
       own().kind() == Kind::FindBug || own().kind() == Kind::Repair || own().is_by_hand();
   if (own().scenario.start) {
     classroom::go_to_start(timeline()).finish();
-    if (own().is_by_hand() && !bench().selection().narrow) bench().selection().open(Tab::Moves);
+    if (own().is_by_hand()) bench().selection().side = Tab::Moves;
     return show();
   }
-  // The ring shows only the end of each log.
-  const bool lacks_logs = !timeline().scenario().cluster.logs.empty() && !bench().selection().stage.rows;
-  if (own().states_answers() || lacks_logs) bench().selection().open(Tab::Logs);
-  if (own().states_answers()) bench().selection().dock.high = true;  // the logs are the question
+  had_rows_ = bench().selection().stage.rows;
+  arrange_logs();
   show();
 }
 
+// The ring shows only the end of each log. A phone's stage is too small for whole ones.
+void ExerciseActivity::arrange_logs() {
+  Selection& selection = bench().selection();
+  was_narrow_ = selection.narrow;
+  if (fit_into_rows(own())) selection.stage.rows = had_rows_ || !selection.narrow;
+  if (fit_into_rows(own()) && !selection.narrow) {
+    selection.stage.sequence = false;
+    return selection.close_dock();
+  }
+  const bool lacks_logs = !own().scenario.cluster.logs.empty() && !selection.stage.rows;
+  if (own().states_answers() || lacks_logs) selection.open(Tab::Logs);
+  if (own().states_answers()) selection.dock.high = true;  // the logs are the question
+}
+
 void ExerciseActivity::end() {
+  if (fit_into_rows(own())) bench().selection().stage.rows = had_rows_;
   bench().sight() = {};
   bench().playback().set_speed(kAutoSpeed);
   bench().selection().guide.mode = Guidance::Mode::FreePlay;
@@ -89,7 +117,9 @@ void ExerciseActivity::show() {
     const char* terms = has_failed && !progress_.solved() ? text::kFirstWasWrong
                         : own().is_by_hand()              ? kWrongClaimCounts
                                                           : text::kOnlyFirstCounts;
-    card.text.insert(card.text.begin(), lab::paragraph(terms, lab::Phrase::Face::Strong));
+    card.text.insert(
+        own().is_by_hand() ? card.text.end() : card.text.begin(),
+        own().is_by_hand() ? lab::paragraph(terms) : lab::paragraph(terms, lab::Phrase::Face::Strong));
     if (has_failed && progress_.solved()) card.verdict += std::string(" ") + text::kNotAtFirst;
   }
   bench().show(std::move(card));
@@ -97,7 +127,7 @@ void ExerciseActivity::show() {
 
 void ExerciseActivity::keep_submission() {
   auto fresh = progress_.take_submission();
-  if (!fresh) return;
+  if (!fresh || bench().chrome().tries_draft) return;
   // A prediction can be submitted while its run plays, and then counts like any other.
   const bool is_solved =
       progress_.solved() || (fresh->attempts == 0 && classroom::judge(own(), fresh->work).solved);
@@ -218,13 +248,29 @@ std::string ExerciseActivity::refusal(const sim::Command& command) const {
 
 void ExerciseActivity::begin_picture(double real_s) { progress_.spend(std::min(real_s, kLongestGapS)); }
 
+// A click on a server only ticks a box. If it were the answer itself, a look at a server could cost the point.
+void ExerciseActivity::follow() {
+  FreePlay::follow();
+  Selection& selection = bench().selection();
+  if (fit_into_rows(own()) && selection.narrow != was_narrow_) arrange_logs();
+  if (!selection.chosen || selection.member == raft::kNone || !progress_.waits_for_answer() ||
+      !has_servers_to_tick(own()))
+    return;
+  const auto answer =
+      std::ranges::find(own().answers, timeline().world().name(selection.member), &classroom::Answer::says);
+  selection.clear();
+  if (answer != own().answers.end()) choose(static_cast<std::size_t>(answer - own().answers.begin()));
+}
+
 void ExerciseActivity::trim(Frame& frame) const {
   if (progress_.is_quiet()) progress_.keep_quiet(frame);
-  if (!own().scenario.start) return;
   // The first caption, which would repeat the card's title.
-  frame.scenario_title = "The clock stands still.";
-  frame.scenario_description =
-      own().is_by_hand() ? "Click a server or a waiting message to make a move." : "";
+  const bool is_asked = progress_.waits_for_answer();
+  frame.scenario_title = own().is_by_hand() ? "Click a server or a waiting message to make a move."
+                         : is_asked && has_servers_to_tick(own()) ? "Click a server to choose it."
+                         : is_asked ? "The clock stands still until you answer."
+                                    : "Press Play to let the clock run.";
+  frame.scenario_description.clear();
 }
 
 }  // namespace raftarium::viz

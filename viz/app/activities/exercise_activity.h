@@ -36,6 +36,7 @@ class ExerciseActivity : public FreePlay {
   std::string refusal(const sim::Command& command) const override;
 
   void begin_picture(double real_s) override;
+  void follow() override;
   bool is_quiet() const override { return progress_.is_quiet(); }
   bool hides(const std::string& event) const override { return progress_.hides(event); }
   void trim(Frame& frame) const override;
@@ -61,6 +62,7 @@ class ExerciseActivity : public FreePlay {
  private:
   const classroom::Exercise& own() const { return progress_.exercise(); }
   void show();
+  void arrange_logs();
   void keep_submission();
   void recall_answer();
   // Returns true, and goes on to the round that is due, if another window has answered this one.
@@ -69,6 +71,8 @@ class ExerciseActivity : public FreePlay {
   StudentWork& work_;
   const ImportedTasks& imported_;
   Exercising progress_;
+  bool had_rows_ = false;    // the stage, before the exercise
+  bool was_narrow_ = false;  // when the logs were arranged
   bool needs_id_ = !classroom::is_same_for_all(own());
 };
 

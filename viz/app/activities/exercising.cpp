@@ -74,12 +74,17 @@ void Exercising::add_streak(Card& card) const {
 void Exercising::add_claim(Card& card) const {
   using Mark = Card::Choice::Mark;
   if (!solved()) card.button.clear();  // each move is judged
+  // A list of goals would look like further answers.
+  if (card.goals.size() == 1)
+    card.text.insert(card.text.begin() + 1,
+                     lab::paragraph("Goal: " + std::exchange(card.goals, {}).front().says + '.',
+                                    lab::Phrase::Face::Strong));
   if (solved() && own_reason_.empty()) return;
   const Mark judged = solved() ? Mark::Right : Mark::Wrong;
   card.choices = {{!own_reason_.empty() ? judged
                    : claims_            ? Mark::Chosen
                                         : Mark::None,
-                   classroom::kCannotBeDone}};
+                   classroom::kCannotBeDone + (own_reason_.empty() ? "" : ": " + own_reason_)}};
   card.takes_prose = claims_ && own_reason_.empty();
   if (card.takes_prose) card.field = "Why not? Your teacher will read this.";
 }
@@ -120,7 +125,7 @@ Card Exercising::card() const {
     Mark mark = chosen == i ? Mark::Chosen : Mark::None;
     if (judgement_ && chosen == i) mark = judgement_->solved ? Mark::Right : Mark::Wrong;
     if ((ticked_ >> answers[i].place & 1U) != 0) mark = solved() ? Mark::Right : Mark::Chosen;
-    card.choices.push_back({mark, answers[i].says});
+    card.choices.push_back({mark, answers[i].says, "", own_.several});
   }
   if (!syntax_error_.empty()) {
     card.verdict = syntax_error_;

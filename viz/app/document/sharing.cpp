@@ -241,24 +241,16 @@ void Sharing::share(bool is_moment) {
                         replays ? "It replays your actions up to this moment." : "");
 }
 
-base::Status Sharing::share_exercise(const cmd::ShareExercise& exercise) {
-  if (!host_.share || (exercise.saves && !host_.save))
-    return base::Error{"Exercises cannot be shared here."};
-  const auto task = classroom::read_own_task(exercise.file, exercise.json);
+base::Status Sharing::share_exercise(const std::string& file, const std::string& json) {
+  if (!host_.share) return base::Error{"Links cannot be copied here."};
+  const auto task = classroom::read_own_task(file, json);
   if (!task) return task.error();
   imported_.add(*task);  // for an assignment
-  const auto saved = exercise.saves ? host_.save(exercise.file, exercise.json) : std::string();
-  if (!saved) return saved.error();
   const auto brings = classroom::to_link(std::vector{*task});
-  if (!brings)
-    return base::Error{
-        (exercise.saves ? *saved + ", but it has no link: " : "It has no link, so save its file: ") +
-        brings.error().message};
+  if (!brings) return base::Error{"It has no link, so save its file: " + brings.error().message};
   bench_.notices().copy(
       host_.share, classroom::link_to_assign(task->name, *find_exercise(imported_, task->name)) + *brings,
-      "Link for your students",
-      exercise.saves ? *saved + ", for grading. Create assignment now offers it too."
-                     : "Keep it: you need it for grading.");
+      "Link for your students", "Keep it: you need it for grading.");
   return {};
 }
 

@@ -30,8 +30,8 @@ class Sharing {
   // A link to the open lesson or exercise, or else to the document: as a replay if the user has acted, unless
   // `is_moment`.
   void share(bool is_moment);
-  void dare();  // shares a puzzle without its solution
-  base::Status share_exercise(const cmd::ShareExercise& exercise);
+  void dare();  // Copies a link for students.
+  base::Status share_exercise(const std::string& file, const std::string& json);
   // `word`: of kExports (exports.h), or "embed".
   void export_file(const std::string& word);
 

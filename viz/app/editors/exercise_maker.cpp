@@ -10,6 +10,8 @@ namespace raftarium::viz {
 bool ExerciseMaker::follow() {
   follow_trial();
   Selection& selection = bench_.selection();
+  if (bench_.has_cluster() && bench_.view() == View::Logs) return false;  // its drafts are made at once
+  selection.maker.is_of_table = false;
   const bool is_possible = bench_.has_cluster() && chrome_.can_edit && bench_.view() == View::Watch;
   if (selection.shows_maker()) selection.maker.is_open = is_possible;
   if (selection.shows_maker() && !is_possible)
@@ -64,6 +66,16 @@ void ExerciseMaker::follow_solution() {
 
 base::Status ExerciseMaker::carry_out(cmd::MakeExercise command) {
   Selection& selection = bench_.selection();
+  if (command == cmd::MakeExercise::Open && bench_.view() == View::Logs) {
+    views_.follow();
+    chrome_.drafts = drafts_ = views_.editor().drafts();
+    chrome_.shows_solution = false;
+    watched_.reset();
+    source_ = {};
+    selection.maker.is_of_table = true;
+    bench_.open_popup("maker");
+    return {};
+  }
   if (command == cmd::MakeExercise::Open) {
     if (!bench_.activity().allows_edits()) return base::Error{"An exercise can only be made in free play."};
     bench_.playback().pause();
@@ -102,10 +114,10 @@ void ExerciseMaker::watch_solution(const classroom::Draft& draft) {
 
 base::Status ExerciseMaker::hand_out(cmd::MakeExercise how, const classroom::Draft& draft) {
   MakerView& view = bench_.selection().maker;
-  const MakerView::Wording& wording = view.wordings[draft.label];
+  const MakerView::Wording& wording = wording_of(draft, view);
   const auto file = drafts_->file_of(draft, wording.task, wording.hints);
   if (!file) return file.error();
-  if (how == cmd::MakeExercise::CopyLink) return sharing_.share_exercise({file->name, file->json, false});
+  if (how == cmd::MakeExercise::CopyLink) return sharing_.share_exercise(file->name, file->json);
   if (how == cmd::MakeExercise::Save) {
     const auto saved =
         host_.save ? host_.save(file->name, file->json) : base::Error{"Files cannot be saved here."};

@@ -10,6 +10,7 @@
 #include "classroom/making/drafts.h"
 #include "viz/app/activities/task_runner.h"
 #include "viz/app/document/sharing.h"
+#include "viz/app/document/view_manager.h"
 
 namespace raftarium::viz {
 
@@ -17,8 +18,14 @@ class ExerciseMaker {
  public:
   // REQUIRES: all of them outlive this.
   ExerciseMaker(const Host& host, Chrome& chrome, Workbench& bench, Catalog& catalog, TaskRunner& tasks,
-                Sharing& sharing)
-      : host_(host), chrome_(chrome), bench_(bench), catalog_(catalog), tasks_(tasks), sharing_(sharing) {}
+                Sharing& sharing, ViewManager& views)
+      : host_(host),
+        chrome_(chrome),
+        bench_(bench),
+        catalog_(catalog),
+        tasks_(tasks),
+        sharing_(sharing),
+        views_(views) {}
 
   // Call this once for each frame. Returns true while it has more to do.
   bool follow();
@@ -38,6 +45,7 @@ class ExerciseMaker {
   Catalog& catalog_;
   TaskRunner& tasks_;
   Sharing& sharing_;
+  ViewManager& views_;
   std::shared_ptr<classroom::Drafts> drafts_;
   bool is_done_ = false;  // with them
   // What they were made of: the run's serial and moves, the position's event and time, and the typed goal.

@@ -78,7 +78,10 @@ std::vector<ScenarioInfo> ImportedTasks::offers() const {
       const classroom::Exercise exercise = exercise_in(task);
       info.kind = ScenarioInfo::Kind::Exercise;
       info.title = exercise.title;
-      info.description = exercise.task;
+      // Its task has names and values that differ for each student.
+      info.description = !exercise.scenario.start ? exercise.task
+                         : exercise.is_by_hand()  ? "Reach a goal with your own moves."
+                                                  : "Predict what happens.";
     }
     info.line = short_description(info.description);
   }

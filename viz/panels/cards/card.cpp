@@ -123,11 +123,18 @@ void draw_goal(const Card::Goal& goal, Ui& ui, const Rect& row) {
   draw_wrapped(ui.list(), pen_of_card(ui, theme.text), {row.x + kSign, row.y}, row.w - kSign, goal.says);
 }
 
-void draw_sign(Card::Choice::Mark mark, Ui& ui, Vec2 at) {
+void draw_sign(const Card::Choice& choice, Ui& ui, Vec2 at) {
   using Mark = Card::Choice::Mark;
+  const Mark mark = choice.mark;
   const Theme& theme = ui.theme();
   if (mark == Mark::Right) return draw_tick(ui.list(), at, ink(theme.good));
   if (mark == Mark::Wrong) return cross(ui.list(), at, 4, ink(theme.bad), 2);
+  if (choice.is_one_of_several) {
+    const Rect box{at.x - 6, at.y - 6, 12, 12};
+    outline(ui.list(), box, ink(mark == Mark::Chosen ? theme.accent : theme.muted), 2, 1.5F);
+    if (mark == Mark::Chosen) fill(ui.list(), box.inset(3, 3), ink(theme.accent));
+    return;
+  }
   ui.list()->AddCircle(im(at), 5, ink(mark == Mark::Chosen ? theme.accent : theme.muted), 0, 1.5F);
   if (mark == Mark::Chosen) ui.list()->AddCircleFilled(im(at), 2.5F, ink(theme.accent));
 }
@@ -139,7 +146,7 @@ bool draw_choice(const Card::Choice& choice, const std::string& name, Ui& ui, co
   fill(ui.list(), row, ink(it.hovered ? theme.hover : theme.raised), kCorner);
   const bool marked = choice.mark != Card::Choice::Mark::None;
   outline(ui.list(), row, ink(tone_of(choice.mark, theme)), kCorner, marked ? 1.5F : 1.0F);
-  draw_sign(choice.mark, ui, {row.x + 16, row.center().y});
+  draw_sign(choice, ui, {row.x + 16, row.center().y});
   const Pen pen = pen_of_card(ui, theme.text);
   const float room = row.w - kBesideChoice;
   const float height = wrapped_height(pen, room, choice.says);

@@ -27,27 +27,31 @@ class MakerPanel {
         chosen_(drafts_ != nullptr ? chosen_draft(*drafts_, view_) : nullptr),
         control_(room.ui.narrow() ? kTouchTarget : 34) {}
 
-  void draw() {
+  // Returns true if the user is done with it.
+  bool draw() {
     Rect rest = room_.area;
-    if (!ui_.narrow()) draw_title(rest.cut_top(48).inset(18, 0));
-    if (!ui_.narrow()) draw_buttons(rest.cut_bottom(2 * control_ + 26).inset(18, 10));
-    if (rest.h < 1) return;
+    const bool has_frame = !ui_.narrow() || view_.is_of_table;  // a phone's tab scrolls as a whole
+    if (has_frame) draw_title(rest.cut_top(48).inset(18, 0));
+    const Rect foot = rest.cut_bottom(has_frame ? 2 * control_ + 26 : 0);
+    if (rest.h < 1) return is_done_;
     draw_scrolled("maker", rest, 0, [&](const Rect& area) {
       column_ = area.inset(14, 0);
       column_.cut_left(4);
-      column_.cut_top(ui_.narrow() ? 8 : 0);
-      draw_kinds(column_.cut_top(control_));
+      if (!view_.is_of_table) draw_kinds(column_.cut_top(control_));
       draw_body();
-      if (ui_.narrow()) draw_buttons(column_.cut_top(2 * control_ + 14).inset(0, 4));
+      if (!has_frame) draw_buttons(column_.cut_top(2 * control_ + 14).inset(0, 4));
       return column_.y - area.y + 6;
     });
-    fade_scrolled(rest, theme_.panel);
+    if (has_frame) draw_buttons(foot.inset(18, 10));
+    return is_done_;
   }
 
  private:
   void draw_title(Rect row) {
-    if (ui_.button(row.cut_right(28).inset(0, (row.h - 28) / 2),
+    const float side = ui_.narrow() ? kTouchTarget : 28;
+    if (ui_.button(row.cut_right(side).inset(0, (row.h - side) / 2),
                    {"maker.close", "", "", "", Icon::Close, Button::Style::Ghost})) {
+      is_done_ = true;
       view_.is_open = false;
       room_.selection.close_side();
     }
@@ -72,22 +76,24 @@ class MakerPanel {
     if (drafts_ == nullptr)
       return paragraph("maker.note", "Pause the run at the moment at which students start.", theme_.muted);
     if (!drafts_->problem().empty()) return paragraph("maker.note", drafts_->problem(), theme_.warning);
-    const std::vector<Draft>& offered = view_.predicts ? drafts_->questions() : drafts_->goals();
+    const std::vector<Draft>& offered =
+        view_.predicts || view_.is_of_table ? drafts_->questions() : drafts_->goals();
     if (offered.empty()) return paragraph("maker.note", "Looking at this moment …", theme_.muted);
-    // The questions are many and long, so what belongs to the chosen one stands directly below it.
+    const bool is_long = view_.predicts && !view_.is_of_table;
+    // A moment's questions are many and long, so what belongs to the chosen one stands directly below it.
     for (const Draft& draft : offered) {
       draw_draft(draft, static_cast<std::size_t>(&draft - offered.data()));
-      if (view_.predicts && &draft == chosen_) draw_chosen();
+      if (is_long && &draft == chosen_) draw_chosen();
     }
-    if (view_.predicts) return;
-    draw_own_goal();
+    if (is_long) return;
+    if (!view_.is_of_table) draw_own_goal();
     if (chosen_ != nullptr) draw_chosen();
   }
 
   void draw_draft(const Draft& draft, std::size_t index) {
     using enum Draft::Verdict;
     const bool is_chosen = &draft == chosen_;
-    const Pen pen = is_chosen && !view_.predicts ? ui_.semibold(type::kBody, theme_.text)
+    const Pen pen = is_chosen && !draft.question ? ui_.semibold(type::kBody, theme_.text)
                                                  : ui_.regular(type::kBody, theme_.text);
     const Pen brief = ui_.regular(type::kBody, draft.verdict == Possible     ? theme_.good
                                                : draft.verdict == Impossible ? theme_.warning
@@ -131,7 +137,7 @@ class MakerPanel {
     }
     if (!draft.is_ready()) return;
     draw_wording(draft);
-    paragraph("maker.fairness", Words(drafts_->variation()) + " " + draft.fairness, theme_.muted);
+    paragraph("maker.fairness", draft.fairness, theme_.muted);
   }
 
   void draw_wording(const Draft& draft) {
@@ -140,26 +146,24 @@ class MakerPanel {
     const MakerView::Wording* wording = found == view_.wordings.end() ? nullptr : &found->second;
     const std::string& task = wording != nullptr && !wording->task.empty() ? wording->task : draft.task;
     column_.cut_top(6);
-    if (draw_text_box("maker.task", view_.predicts ? "Question" : "Task", task, MakerWrites::Task, 0))
-      view_.wordings[draft.label].task = view_.text;
-    const std::size_t hints = wording != nullptr ? wording->hints.size() : 0;
+    if (draw_text_box("maker.task", draft.question ? "Question" : "Task", task, MakerWrites::Task, 0))
+      wording_of(draft, view_).task = view_.text;
+    const std::vector<std::string>& written = wording != nullptr ? wording->hints : draft.hints;
+    const std::size_t hints = written.size();
     const bool adds = view_.writes == MakerWrites::Hint && view_.hint == hints;
     for (std::size_t i = 0; i < hints + (adds ? 1 : 0); ++i) {
       if (!draw_text_box("maker.hint." + digits(i), "Hint " + digits(i + 1),
-                         i < hints ? std::string_view(wording->hints[i]) : "", MakerWrites::Hint, i))
+                         i < hints ? std::string_view(written[i]) : "", MakerWrites::Hint, i))
         continue;
-      std::vector<std::string>& all = view_.wordings[draft.label].hints;
+      std::vector<std::string>& all = wording_of(draft, view_).hints;
       all.resize(std::max(all.size(), i + 1));
       all[i] = view_.text;
       std::erase(all, "");
       return;
     }
-    Rect row = column_.cut_top(ui_.narrow() ? control_ : 26).inset(-10, 0);
-    if (hints < kMaxHints && !adds && link(row, "maker.add_hint", "Add a hint"))
-      begin_writing(MakerWrites::Hint, "", hints);
-    if (room_.chrome.can_export && link(row, "maker.save", "Save the file"))
-      room_.commands.steer(cmd::MakeExercise::Save);
-    column_.cut_top(4);
+    if (hints == kMaxHints || adds) return;
+    Rect row = column_.cut_top(ui_.narrow() ? control_ : 28).inset(-10, 0);
+    if (link(row, "maker.add_hint", "Add a hint")) begin_writing(MakerWrites::Hint, "", hints);
   }
 
   // A click turns the box into a field. That has one line, so the whole text stays in sight below it. Returns true when
@@ -192,9 +196,18 @@ class MakerPanel {
     const auto press = [&](const Rect& at, const char* name, const char* label, cmd::MakeExercise command) {
       const Button::Style style =
           command == cmd::MakeExercise::Assign ? Button::Style::Primary : Button::Style::Plain;
-      if (ui_.button(at, {name, label, "", "", Icon::None, style, is_ready})) room_.commands.steer(command);
+      if (ui_.button(at, {name, label, "", "", Icon::None, style, is_ready})) {
+        room_.commands.steer(command);
+        is_done_ = command != cmd::MakeExercise::Save;
+      }
     };
-    press(area.cut_top(control_), "maker.try", "Try it as a student", cmd::MakeExercise::Try);
+    Rect first = area.cut_top(control_);
+    if (room_.chrome.can_export) {
+      press(first.cut_right(ui_.button_width("Save file")), "maker.save", "Save file",
+            cmd::MakeExercise::Save);
+      first.cut_right(6);
+    }
+    press(first, "maker.try", "Try it as a student", cmd::MakeExercise::Try);
     Rect row = area.cut_bottom(control_);
     press(row.cut_left(row.w / 2 - 3), "maker.link", "Copy link", cmd::MakeExercise::CopyLink);
     row.cut_left(6);
@@ -241,10 +254,22 @@ class MakerPanel {
   const classroom::Drafts* drafts_;  // may be null
   const Draft* chosen_;              // the same
   float control_;                    // px of height
-  Rect column_;                      // what is left of the scrolled area
+  bool is_done_ = false;
+  Rect column_;  // what is left of the scrolled area
 };
 
 }  // namespace
+
+void draw_maker_dialog(const DockRoom& room) {
+  Ui& ui = room.ui;
+  if (!ui.open_popup("maker", room.selection.open_popup == "maker", {}, {520, 620}, true)) return;
+  const Vec2 corner = vec(ImGui::GetCursorScreenPos());
+  DockRoom inside = room;
+  inside.area = {corner.x, corner.y, ImGui::GetWindowWidth(), ImGui::GetWindowHeight()};
+  ui.region("panel.maker", inside.area);
+  if (MakerPanel(inside).draw()) ImGui::CloseCurrentPopup();
+  ui.close_popup();
+}
 
 void draw_maker(const DockRoom& room) {
   fill(room.ui.list(), room.area, ink(room.ui.theme().panel));

@@ -20,18 +20,19 @@ namespace {
 
 using json::Json;
 
-// The question, and the goal without a full stop.
+// The title, and the goal without a full stop. Lists show the same title to all students, so it has no name or value.
 std::pair<std::string, std::string> words_of_goal(const lab::TypedGoal& goal) {
   using Typed = lab::TypedGoal::Kind;
   switch (goal.kind) {
     case Typed::EntryLost:
-      return {base::text("Can ", goal.subject, " be lost?"),
-              base::text("Another entry is committed at index ", goal.entry.index)};
+      return {"Can this entry be lost?",
+              base::text("In place of ", goal.subject, ", another entry is committed at index ",
+                         goal.entry.index)};
     case Typed::EntryCommitted:
-      return {base::text("Can ", goal.subject, " be committed?"),
-              base::text("Entry ", goal.entry.index, " of term ", goal.entry.term, " is committed")};
+      return {"Can this entry be committed?", base::text("A leader commits ", goal.subject, " of term ",
+                                                         goal.entry.term, " at index ", goal.entry.index)};
     case Typed::Leads:
-      return {base::text("Can ", goal.subject, " become the leader?"), goal.subject + " wins an election"};
+      return {"Can this server become the leader?", goal.subject + " wins an election"};
     case Typed::TwoLeadersInTerm:
       return {"Can two servers lead in one term?", "Two leaders have the latest term"};
     case Typed::StaleRead:
@@ -73,7 +74,9 @@ Json file_of_question(const Question& question, const lab::Timeline& start, lab:
   scenario.start = start.scenario().start;
   const bool has_trial = trial.event_count() > start.event_count();
   const std::string because = question.because + (has_trial ? " Press Play to watch it." : "");
-  Json file{{"title", "What happens next?"}, {"because", "Right. " + because}};
+  Json file{{"title", "What happens next?"},
+            {"task", "Predict it from the picture."},
+            {"because", "Right. " + because}};
   for (std::size_t i = 0; i < question.choices.size(); ++i) {
     file["answers"].push_back(
         {{"says", question.choices[i]},
@@ -81,6 +84,16 @@ Json file_of_question(const Question& question, const lab::Timeline& start, lab:
          {"why", i == question.right ? "Right." : "No. Look at the servers and their logs again."}});
   }
   file["solution"]["answer"] = question.choices[question.right];
+  return file;
+}
+
+Json file_of_moment(const Draft& draft, const lab::Timeline& start) {
+  lab::Scenario scenario = start.scenario();
+  Json file =
+      draft.goal ? file_of_goal(draft, scenario) : file_of_question(*draft.question, start, scenario);
+  scenario.title = file["title"].get<std::string>();
+  file["exercise"] = kExerciseVersion;
+  file["scenario"] = lab::json_of(scenario);
   return file;
 }
 
@@ -100,19 +113,15 @@ std::string file_name_of(const std::string& title, const std::string& json) {
 
 base::Result<ExerciseFile> Drafts::file_of(const Draft& draft, const std::string& task,
                                            const std::vector<std::string>& hints) const {
-  lab::Scenario scenario = start_.scenario();
   Json file =
-      draft.goal ? file_of_goal(draft, scenario) : file_of_question(*draft.question, start_, scenario);
-  file["exercise"] = kExerciseVersion;
-  file["task"] = draft.goal ? "" : "Predict it from the picture.";
-  file[draft.goal ? "task" : "question"] = task.empty() ? draft.task : task;
+      start_ && draft.table_file.empty() ? file_of_moment(draft, *start_) : Json::parse(draft.table_file);
+  file[draft.question ? "question" : "task"] = task.empty() ? draft.task : task;
+  file.erase("hints");
   for (const std::string& hint : hints) {
     if (!hint.empty()) file["hints"].push_back(hint);
   }
-  scenario.title = file["title"].get<std::string>();
-  file["scenario"] = lab::json_of(scenario);
   const std::string text = json::dumped(file, 1) + '\n';
-  ExerciseFile made{file_name_of(scenario.title, text), text};
+  ExerciseFile made{file_name_of(file["title"].get<std::string>(), text), text};
   const auto exercise = read_exercise(made.name, made.json);
   if (!exercise) return exercise.error();
   const Exercise own = exercise_for(*exercise, "student");

@@ -9,6 +9,7 @@
 #include "classroom/exercises/start.h"
 #include "classroom/making/move_search.h"
 #include "classroom/making/proofs.h"
+#include "lab/telling/ground_truth.h"
 
 namespace raftarium::classroom {
 namespace {
@@ -43,15 +44,54 @@ void set_solution(Draft& draft, std::vector<lab::Action> solution, sim::TimeUs s
   draft.solved_us = solved_us;
 }
 
-Draft draft_of(Question question) {
+const char* variation_in(const sim::World& world, bool has_goal = true) {
+  if (!world.config().names.empty())
+    return "All students get your server names, so a copied file may go unnoticed. ";
+  return has_goal ? "Each student gets other server names and values, so a copied file is refused. "
+                  : "Each student gets other server names. ";
+}
+
+// A read may return a value that is too long for an answer.
+bool fits_an_exercise(const Question& question) {
+  constexpr std::size_t kMaxAnswer = 300;  // bytes
+  constexpr std::size_t kMaxText = 1900;
+  return question.text.size() <= kMaxText && question.because.size() <= kMaxText &&
+         std::ranges::all_of(question.choices, [](const std::string& one) {
+           return !one.empty() && one.size() <= kMaxAnswer;
+         });
+}
+
+Draft draft_of(const std::string& label, const base::Result<ExerciseFile>& file) {
+  const auto exercise = file ? read_exercise(file->name, file->json) : file.error();
+  if (!exercise) return {label, DraftVerdict::Unfit, "", exercise.error().message};
+  Draft draft{label,
+              DraftVerdict::Question,
+              "",
+              "Right answer: " + exercise->samples.front().answer,
+              "All students get the same table, so copying a classmate's answer always works.",
+              exercise->task,
+              exercise->hints};
+  if (exercise->cases > 1) {
+    draft.detail = "Each student gets one of these questions.";
+    draft.fairness = "Copying a classmate's answer works if the question is the same.";
+  }
+  for (std::size_t i = 0; exercise->cases > 1 && i < exercise->cases; ++i) {
+    const Exercise one = case_of(*exercise, i).value();
+    draft.detail += base::text(' ', one.question, ' ', one.samples.front().answer, '.');
+  }
+  draft.table_file = file->json;
+  return draft;
+}
+
+Draft draft_of(Question question, const sim::World& world) {
   const std::size_t percent = (100 + question.choices.size() / 2) / question.choices.size();
-  Draft draft{
-      question.text,
-      DraftVerdict::Question,
-      "",
-      "Right answer: " + question.choices[question.right],
-      base::text("A guess is right in ", percent, " % of all tries, and a neighbour's answer always."),
-      question.text};
+  Draft draft{question.text,
+              DraftVerdict::Question,
+              "",
+              "Right answer: " + question.choices[question.right],
+              base::text(variation_in(world, false), "A guess is right in ", percent,
+                         " % of all tries. Copying a classmate's answer always works."),
+              question.text};
   draft.question = std::move(question);
   return draft;
 }
@@ -59,7 +99,7 @@ Draft draft_of(Question question) {
 }  // namespace
 
 Drafts::Drafts(const lab::Timeline& timeline, std::string typed)
-    : start_(starting_here(timeline)),
+    : start_(std::in_place, starting_here(timeline)),
       digest_(timeline.digest()),
       end_us_(timeline.now_us()),
       typed_(std::move(typed)) {
@@ -85,17 +125,39 @@ Drafts::Drafts(const lab::Timeline& timeline, std::string typed)
   }
 }
 
-const char* Drafts::variation() const {
-  return start_.scenario().cluster.names.given().empty()
-             ? "Each student gets other server names."
-             : "All students get your server names, so a copied file goes unnoticed.";
+Drafts::Drafts(const tables::Table& table, std::size_t leader,
+               const std::optional<tables::Occurrence>& occurrence, const sim::WorldConfig& rules) {
+  const auto about = [&](TableQuestion question) {
+    return exercise_of(table, question, leader, occurrence ? &*occurrence : nullptr, rules);
+  };
+  questions_ = {
+      draft_of("Can this occur?",
+               occurrence
+                   ? about(TableQuestion::Occur)
+                   : base::Error{"The search for a history had not ended yet. Try again in a moment."}),
+      draft_of("Who can be elected?", about(TableQuestion::Elect)),
+      draft_of("Which entries are safe?", about(TableQuestion::Safe)),
+      draft_of("What will " + table.name(leader) + " do as the leader?", about(TableQuestion::Repair))};
+}
+
+// Students see only the logs, without the roles and the messages.
+void Drafts::add_table_questions() {
+  const tables::Table table = tables::table_of(start_->world());
+  const auto is_long = [](const tables::Row& row) { return row.log.size() > tables::kMaxEntries; };
+  if (std::ranges::any_of(table.rows, is_long)) return;
+  for (const auto& [question, label] :
+       {std::pair(TableQuestion::Elect, "Given only these logs, who can be elected?"),
+        {TableQuestion::Safe, "Given only these logs, which entries are safe?"}}) {
+    if (Draft draft = draft_of(label, exercise_of(table, question)); draft.is_ready())
+      questions_.push_back(std::move(draft));
+  }
 }
 
 lab::Resumable<> Drafts::work() {
-  if (!problem_.empty()) co_return;
-  co_await go_to_start(start_);
-  const sim::World& world = start_.world();
-  if (start_.digest() != digest_) {
+  if (!start_ || !problem_.empty()) co_return;
+  co_await go_to_start(*start_);
+  const sim::World& world = start_->world();
+  if (start_->digest() != digest_) {
     problem_ =
         "Students could not start exactly here, because a replay of this run differs. Choose another moment.";
     co_return;
@@ -112,17 +174,23 @@ lab::Resumable<> Drafts::work() {
   co_await judge_goals(false);
   for (std::size_t kind = 0; kind < kQuestionKinds; ++kind) {
     constexpr std::uint64_t kCost = 2000;  // events
-    if (auto question = ask(world, static_cast<QuestionKind>(kind), 1))
-      questions_.push_back(draft_of(std::move(*question)));
+    if (auto question = ask(world, static_cast<QuestionKind>(kind), 1);
+        question && fits_an_exercise(*question))
+      questions_.push_back(draft_of(std::move(*question), world));
     co_yield kCost;
   }
+  if (lab::follows_raft(world)) add_table_questions();
   co_await judge_goals(true);
 }
 
 void Drafts::add_goal(const std::string& text, bool is_typed) {
   if (std::ranges::contains(goals_, text, &Draft::label)) return;
-  const auto goal = lab::read_typed_goal(text, start_.world());
-  if (!goal || goal->reached.holds(start_.world())) {
+  const auto goal = lab::read_typed_goal(text, start_->world());
+  // The goal's predicate asks whether a server knows of the commit, and a crash may have made all of them forget it.
+  const bool is_committed =
+      goal && goal->kind == lab::TypedGoal::Kind::EntryCommitted &&
+      start_->world().checkers().committed_term(goal->entry.index) == goal->entry.term;
+  if (!goal || is_committed || goal->reached.holds(start_->world())) {
     if (is_typed)
       goals_.push_back(
           {text, DraftVerdict::Unfit, goal ? "true already" : "not understood",
@@ -131,13 +199,13 @@ void Drafts::add_goal(const std::string& text, bool is_typed) {
   }
   Draft& draft = goals_.emplace_back(text);
   draft.goal = *goal;
-  draft.task = "Make it happen with your own moves, or explain why it cannot be done.";
-  draft.detail = why_impossible(*goal, start_.scenario(), start_.world());
+  draft.task = "Reach the goal with your own moves, or explain why you cannot.";
+  draft.detail = why_impossible(*goal, start_->scenario(), start_->world());
   if (draft.detail.empty()) return;
   draft.verdict = DraftVerdict::Impossible;
   draft.brief = "impossible";
-  draft.fairness =
-      base::text("Whoever answers \"", kCannotBeDone, "\" earns the point, so read their reasons.");
+  draft.fairness = base::text(variation_in(start_->world()), "Whoever answers \"", kCannotBeDone,
+                              "\" earns the point, so read their reasons.");
 }
 
 lab::Resumable<> Drafts::judge_goals(bool is_long) {
@@ -150,20 +218,21 @@ lab::Resumable<> Drafts::judge_goals(bool is_long) {
   }
   if (open.empty()) co_return;
   const std::vector<MoveSearch> found =
-      co_await search_moves(start_.run(), std::move(wanted), is_long ? kLongSearch : kQuickSearch);
+      co_await search_moves(start_->run(), std::move(wanted), is_long ? kLongSearch : kQuickSearch);
   for (std::size_t i = 0; i < open.size(); ++i) {
     Draft& draft = *open[i];
-    if (found[i].solution) set_solution(draft, *found[i].solution, start_.now_us());
+    if (found[i].solution) set_solution(draft, *found[i].solution, start_->now_us());
     if (!is_long) co_await try_later_moves(draft);
     if (draft.verdict == DraftVerdict::Possible) {
-      draft.fairness = base::text("Random moves solve it in ",
+      draft.fairness = base::text(variation_in(start_->world()), "Random moves solve it in ",
                                   found[i].percent_within(count_moves(draft.solution) + kSpareMoves),
-                                  " % of all tries, and a neighbour's moves always.");
+                                  " % of all tries. Repeating a classmate's moves always works.");
     } else if (is_long) {
       draft.verdict = DraftVerdict::Unknown;
       draft.brief = "not known";
       draft.detail =
-          "There is no proof, and the search has found no solution. If you know one, play it, and then go back to this moment.";
+          "There is no proof, and the search has found no solution. "
+          "If you know one, play it, and then go back to this moment.";
     }
   }
 }
@@ -172,8 +241,8 @@ lab::Resumable<> Drafts::judge_goals(bool is_long) {
 lab::Resumable<> Drafts::try_later_moves(Draft& draft) {
   constexpr std::uint64_t kMaxSteps = 100'000;
   const bool is_solved = draft.verdict == DraftVerdict::Possible;
-  const sim::TimeUs until_us = is_solved ? start_.now_us() : end_us_;
-  lab::Run run = start_.run();
+  const sim::TimeUs until_us = is_solved ? start_->now_us() : end_us_;
+  lab::Run run = start_->run();
   run.stop_telling();
   const sim::World& world = run.world();
   std::vector<lab::Action> made;
@@ -183,7 +252,7 @@ lab::Resumable<> Drafts::try_later_moves(Draft& draft) {
     if (step == kMaxSteps || due_us > until_us) co_return;
     // As perform() plays a solution: a move at a later time comes after the events of that time.
     const bool has_waited =
-        next == nullptr || due_us > (made.empty() ? start_.now_us() : made.back().at_us);
+        next == nullptr || due_us > (made.empty() ? start_->now_us() : made.back().at_us);
     if (has_waited && world.next_due_us() <= due_us) {
       run.step();
     } else {

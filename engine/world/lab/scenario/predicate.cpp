@@ -4,7 +4,6 @@
 #include <string_view>
 
 #include "lab/scenario/predicate_node.h"
-#include "lab/telling/narration_parts.h"
 #include "sim/first_follower.h"
 
 namespace raftarium::lab {
@@ -113,8 +112,11 @@ std::int64_t fact_of(const Subject& world, Fact fact) {
       return world.whole.now_us() / 1000;
     case Fact::StaleReads: {
       std::int64_t stale = 0;
-      for (const sim::Request& read : world.whole.requests())
-        stale += read.mode == member::ReadMode::Linearizable && is_stale(world.whole, read) ? 1 : 0;
+      for (const sim::Request& read : world.whole.requests()) {
+        const bool counts = read.is_read() && read.mode == member::ReadMode::Linearizable &&
+                            read.state == sim::RequestState::Committed;
+        stale += counts && read.index < read.floor ? 1 : 0;
+      }
       return stale;
     }
     case Fact::Leaders:

@@ -1,6 +1,6 @@
 // Exercises that teachers make from a table, and the generated ones against the answers about tables.
 
-#include "viz/log_editor/table_exercise.h"
+#include "classroom/making/table_exercise.h"
 
 #include "base/text.h"
 #include "classroom/catalog/own_tasks.h"
@@ -16,13 +16,13 @@ namespace raftarium::classroom {
 
 namespace {
 
-using Asked = viz::TableQuestion;
+using Asked = TableQuestion;
 
 constexpr const char* kFigure8Logs = "1 2 4; 1 2; 1 2; 1; 1 3";
 
 // As a student gets it: through a link.
 Exercise exercise_from_table(const std::string& logs, Asked question, std::size_t leader = 0) {
-  const auto file = viz::exercise_of(tables::parse_table(logs).value(), question, leader);
+  const auto file = exercise_of(tables::parse_table(logs).value(), question, leader);
   REQUIRE_MESSAGE(file.ok(), file.error().message);
   const auto task = read_own_task(file->name, file->json);
   REQUIRE_MESSAGE(task.ok(), task.error().message);
@@ -33,7 +33,7 @@ Exercise exercise_from_table(const std::string& logs, Asked question, std::size_
 }
 
 std::string refusal_of_table(const char* logs, Asked question, std::size_t leader = 0) {
-  const auto file = viz::exercise_of(tables::parse_table(logs).value(), question, leader);
+  const auto file = exercise_of(tables::parse_table(logs).value(), question, leader);
   return file ? "" : file.error().message;
 }
 
@@ -82,20 +82,19 @@ TEST_CASE("An exercise has the table's crashed servers") {
       refusal_of_table("1 (crashed); 1 (crashed); 1", Asked::Elect).starts_with("Nobody can be elected"));
 }
 
-TEST_CASE("An exercise and its preview follow the dialect") {
-  const auto file = viz::exercise_of(tables::parse_table("1; 1 1; 1").value(), Asked::Repair, 0, nullptr,
-                                     sim::WorldConfig());
+TEST_CASE("An exercise follows the dialect") {
+  const auto file =
+      exercise_of(tables::parse_table("1; 1 1; 1").value(), Asked::Repair, 0, nullptr, sim::WorldConfig());
   const Exercise exercise = read_exercise(file->name, file->json).value();
   EXPECT(check(exercise, 2).empty());
   EXPECT(exercise.scenario.cluster.base_dialect == sim::BaseDialect::Etcd);
   EXPECT(exercise.task.contains("appends a no-op entry"));
-  EXPECT(file->preview.at(0).phrases.at(0).text == exercise.task);
-  EXPECT(file->preview.at(2).phrases.at(0).text == "How many of its entries does S2 keep?");
-  EXPECT(file->preview.at(3).phrases.at(0).text == "Answer: 1");
+  EXPECT(exercise.question == "How many of its entries does S2 keep?");
+  EXPECT(exercise.samples.front().answer == "1");
 }
 
 TEST_CASE("Work on the link's exercise is graded with the teacher's file") {
-  const auto file = viz::exercise_of(tables::parse_table(kFigure8Logs).value(), Asked::Safe);
+  const auto file = exercise_of(tables::parse_table(kFigure8Logs).value(), Asked::Safe);
   const Exercise saved = read_exercise("renamed.json", file->json).value();
   const Exercise linked = exercise_from_table(kFigure8Logs, Asked::Safe);
   for (const std::string answer : {"1", "2"}) {
@@ -109,7 +108,7 @@ TEST_CASE("Work on the link's exercise is graded with the teacher's file") {
 
 TEST_CASE("Undecided and senseless questions make no exercise") {
   const tables::Occurrence undecided;
-  EXPECT_FALSE(viz::exercise_of(tables::parse_table("1; 1").value(), Asked::Occur, 0, &undecided).ok());
+  EXPECT_FALSE(exercise_of(tables::parse_table("1; 1").value(), Asked::Occur, 0, &undecided).ok());
   EXPECT(refusal_of_table("1 2; 1; ?", Asked::Elect).contains("undecided"));
   EXPECT(refusal_of_table("1 2; 1; ?", Asked::Safe).contains("undecided"));
   EXPECT(refusal_of_table("2 1; 1; 1", Asked::Elect).contains("cannot occur"));

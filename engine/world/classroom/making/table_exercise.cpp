@@ -1,4 +1,4 @@
-#include "viz/log_editor/table_exercise.h"
+#include "classroom/making/table_exercise.h"
 
 #include <algorithm>
 #include <optional>
@@ -18,7 +18,7 @@
 #include "tables/repair.h"
 #include "tables/safety.h"
 
-namespace raftarium::viz {
+namespace raftarium::classroom {
 
 namespace {
 
@@ -279,23 +279,6 @@ std::string about_crashes(const tables::Table& table, TableQuestion question) {
                                                       : ", and will not restart.");
 }
 
-std::vector<lab::Paragraph> preview_of_exercise(const Json& file) {
-  std::vector<lab::Paragraph> text{lab::paragraph(file["task"].get<std::string>())};
-  Json cases = file.value("cases", Json::array());
-  if (!cases.empty()) text.push_back(lab::paragraph("Each student gets one of these questions."));
-  cases.insert(cases.begin(), file);
-  for (const Json& one : cases) {
-    text.push_back(lab::paragraph(one["question"].get<std::string>(), lab::Phrase::Face::Strong));
-    for (const std::string& line : {"Answer: " + one["solution"]["answer"].get<std::string>(),
-                                    "Feedback: " + one["because"].get<std::string>()})
-      text.emplace_back(lab::paragraph(line)).continues = true;
-  }
-  text.push_back(lab::paragraph("Hints", lab::Phrase::Face::Strong));
-  for (const Json& hint : file["hints"])
-    text.emplace_back(lab::paragraph(hint.get<std::string>())).item = true;
-  return text;
-}
-
 bool fits_a_link(const Json& file) {
   constexpr std::size_t kAround = 100;  // the exercise's name
   const auto folded = lab::fold(json::dumped(file));
@@ -333,8 +316,7 @@ base::Result<ExerciseFile> exercise_of(const tables::Table& table, TableQuestion
   const std::string text = json::dumped(file, 1) + '\n';
   base::Hasher hasher;
   hasher.add(text);
-  return ExerciseFile{base::text(draft->name, "_", base::hex(hasher.digest()).substr(0, 6), ".json"), text,
-                      preview_of_exercise(file)};
+  return ExerciseFile{base::text(draft->name, "_", base::hex(hasher.digest()).substr(0, 6), ".json"), text};
 }
 
-}  // namespace raftarium::viz
+}  // namespace raftarium::classroom

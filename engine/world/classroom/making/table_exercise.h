@@ -4,21 +4,18 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
-#include <vector>
 
 #include "base/result.h"
-#include "classroom/lessons/lesson.h"
 #include "lab/scenario/settings.h"
 #include "tables/history.h"
 
-namespace raftarium::viz {
+namespace raftarium::classroom {
 
 enum class TableQuestion : std::uint8_t { Occur, Elect, Safe, Repair };
 
 struct ExerciseFile {
   std::string name;  // such as "who_wins_3f2a.json"; differs between tables
   std::string json;
-  std::vector<lab::Paragraph> preview;  // for the teacher: the task, and each question with its answer
 };
 
 // `leader` is the row that is elected, for TableQuestion::Repair. The error tells the teacher why the question makes
@@ -29,4 +26,4 @@ base::Result<ExerciseFile> exercise_of(const tables::Table& table, TableQuestion
                                        std::size_t leader = 0, const tables::Occurrence* known = nullptr,
                                        const sim::WorldConfig& rules = lab::paper_cluster());
 
-}  // namespace raftarium::viz
+}  // namespace raftarium::classroom
