@@ -54,7 +54,8 @@ export class Sharing {
     const long = address.length > maxInChats;
     const isOfMoment = /^\?scenario=|#[sd]=|&d=/.test(query); // the session's file has no tasks or submissions
     // Students cannot reach a page on their teacher's computer.
-    const isForClass = query.startsWith('?set=') || (this.#link.view === 'logs' && query.includes('#t='));
+    const isMade = /^\?exercise=([^&]+)&set=\1[&#]/.test(query) && query.includes('#t='); // by Make an exercise
+    const isForClass = query.startsWith('?set=') || isMade || (this.#link.view === 'logs' && query.includes('#t='));
     const isLocal = isForClass && /^(localhost|127\.[\d.]+|\[::1]|)$/.test(location.hostname);
     if (copied && !long && !isLocal) return;
     const tells = [copied ? 'Link copied.' : 'The browser did not allow copying. Here is the link.'];

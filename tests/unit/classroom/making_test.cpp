@@ -19,6 +19,7 @@
 #include "hunt/random_runs/random_run.h"
 #include "json/field_reader.h"
 #include "lab/scenario/scenario_json.h"
+#include "support/seeds.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {

@@ -108,8 +108,9 @@ struct PlacedMoveRows {
       return row.kind == RowKind::Move && !row.is_unfolded && row.position &&
              row.index + 1 < earlier->moves.size();
     };
-    rows.erase(has_grown ? std::find_if(rows.rbegin(), rows.rend(), is_settled).base() : rows.begin(),
-               rows.end());
+    rows.erase(
+        has_grown ? std::ranges::find_if(rows.rbegin(), rows.rend(), is_settled).base() : rows.begin(),
+        rows.end());
     texts.resize(rows.size());
     ends.resize(rows.size());
     source = now;
