@@ -169,7 +169,7 @@ TEST_SUITE("make an exercise") {
     teacher.click("maker.assign");
     teacher.draw(3);
     const TaskSet& set = teacher.app().workbench().selection().gallery.making.set;
-    EXPECT((set.names.size() == 1 && set.names.front().starts_with("what_happens_next_")));
+    EXPECT((set.names.size() == 1 && set.names.front().starts_with("the_next_leader_")));
   }
 }
 

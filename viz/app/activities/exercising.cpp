@@ -216,9 +216,8 @@ bool Exercising::look(const lab::Timeline& timeline) {
     if (over) check(timeline);
     return over;
   }
-  if (!classroom::counts_now(own_, timeline.world())) return false;
-  const std::size_t before = reached_;
-  while (reached_ < own_.goals.size() && own_.goals[reached_].reached.holds(timeline.world())) ++reached_;
+  const std::size_t before =
+      std::exchange(reached_, classroom::goals_reached(own_, timeline.world(), reached_));
   if (reached_ == before) return false;
   claims_ = false;
   own_reason_.clear();

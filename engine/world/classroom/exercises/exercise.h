@@ -206,8 +206,9 @@ lab::Resumable<Judgement> judge_in_parts(const Exercise& exercise, const Work& w
 // answer. REQUIRES: exercise.has_rounds().
 Work next_attempt(const Exercise& exercise, std::string_view student, const Work& last);
 
-// False during the setup before a start, and after the end of such an exercise. No goal can be reached then.
-bool counts_now(const Exercise& exercise, const sim::World& world);
+// How many goals are reached, in order, if `before` were reached until this step. With a start, nothing counts during
+// the setup or after the end.
+std::size_t goals_reached(const Exercise& exercise, const sim::World& world, std::size_t before);
 
 // The manual actions, as a person would count them: cutting or healing both directions of a link, one right after the
 // other, is one action.

@@ -72,7 +72,7 @@ bool chance_solves(const Exercise& own, base::Prng& prng) {
   const sim::TimeUs end_us = own.scenario.end_us();
   std::size_t reached = 0;
   const auto is_solved = [&] {
-    while (reached < own.goals.size() && own.goals[reached].reached.holds(run.world())) ++reached;
+    reached = goals_reached(own, run.world(), reached);
     return reached == own.goals.size();
   };
   const auto solves_until = [&](sim::TimeUs time_us) {

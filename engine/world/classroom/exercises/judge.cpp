@@ -59,11 +59,10 @@ std::string not_its_own(const Exercise& exercise, const lab::Scenario& recording
 
 // Counts the goals that have been reached now, in order.
 void look(const Exercise& exercise, const sim::World& world, Judgement& judgement) {
-  if (!counts_now(exercise, world)) return;
-  while (judgement.reached < exercise.goals.size() &&
-         exercise.goals[judgement.reached].reached.holds(world)) {
-    if (++judgement.reached == exercise.goals.size()) judgement.time_us = world.now_us();
-  }
+  const std::size_t before =
+      std::exchange(judgement.reached, goals_reached(exercise, world, judgement.reached));
+  if (judgement.reached > before && judgement.reached == exercise.goals.size())
+    judgement.time_us = world.now_us();
 }
 
 // Plays `scenario` and notes the goals that it reaches. Refuses a recording that the replay does not match.
@@ -93,12 +92,9 @@ lab::Resumable<> play(const Exercise& exercise, const lab::Scenario& scenario, J
     co_return;
   }
   if (judgement.reached == exercise.goals.size()) co_return;
-  for (const Advice& advice : exercise.advice) {
-    if (!advice.holds.holds(run.world())) continue;
-    judgement.says = advice.says;
-    co_return;
-  }
-  judgement.says = "Not reached yet: " + exercise.goals[judgement.reached].says + ".";
+  const Advice* advice = lab::advice_for(exercise.advice, run.world());
+  judgement.says =
+      advice != nullptr ? advice->says : "Not reached yet: " + exercise.goals[judgement.reached].says + ".";
 }
 
 // For each of `answers`, whether it is right.
@@ -265,9 +261,14 @@ std::vector<sim::Command::Kind> counted_by_link(const lab::Journal& journal) {
 
 }  // namespace
 
-bool counts_now(const Exercise& exercise, const sim::World& world) {
-  return !exercise.scenario.start || (has_started(exercise.scenario, world, world.now_us()) &&
-                                      world.now_us() <= exercise.scenario.end_us());
+std::size_t goals_reached(const Exercise& exercise, const sim::World& world, std::size_t before) {
+  const lab::Scenario& scenario = exercise.scenario;
+  if (scenario.start &&
+      (!has_started(scenario, world, world.now_us()) || world.now_us() > scenario.end_us()))
+    return before;
+  std::size_t reached = before;
+  while (reached < exercise.goals.size() && exercise.goals[reached].reached.holds(world)) ++reached;
+  return reached;
 }
 
 std::vector<sim::Command::Kind> acts_of(const lab::Journal& journal) {

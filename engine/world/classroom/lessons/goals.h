@@ -1,7 +1,9 @@
 #pragma once
 // What an exercise and the reader's turn in a round have in common: a state to reach, the allowed actions, and advice.
 
+#include <algorithm>
 #include <cstdint>
+#include <span>
 #include <string>
 
 #include "lab/scenario/predicate.h"
@@ -25,5 +27,11 @@ struct Advice {
   Predicate holds;
   std::string says;
 };
+
+// The first that fits this state, or null.
+inline const Advice* advice_for(std::span<const Advice> all, const sim::World& world) {
+  const auto found = std::ranges::find_if(all, [&](const Advice& one) { return one.holds.holds(world); });
+  return found == all.end() ? nullptr : &*found;
+}
 
 }  // namespace raftarium::lab

@@ -1,6 +1,7 @@
 // Writes a draft as an exercise file (assets/docs/teachers/exercise_format.md).
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <utility>
 
@@ -66,6 +67,22 @@ Json file_of_goal(const Draft& draft, lab::Scenario& scenario) {
   return file;
 }
 
+// In the order of QuestionKind.
+constexpr std::array kQuestionTitles{"The next leader",
+                                     "An entry at risk",
+                                     "A request for a vote",
+                                     "More failures",
+                                     "A write to one server",
+                                     "A local read",
+                                     "The term after a timeout",
+                                     "The log after a restart",
+                                     "The commit index after a restart",
+                                     "An AppendEntries in flight",
+                                     "A leader that is cut off",
+                                     "A write before a crash",
+                                     "A leader with one follower"};
+static_assert(kQuestionTitles.size() == kQuestionKinds);
+
 // The scenario goes on with the engine's trial, which students can play after their answer.
 Json file_of_question(const Question& question, const lab::Timeline& start, lab::Scenario& scenario) {
   lab::Timeline trial = start.copy();
@@ -74,7 +91,7 @@ Json file_of_question(const Question& question, const lab::Timeline& start, lab:
   scenario.start = start.scenario().start;
   const bool has_trial = trial.event_count() > start.event_count();
   const std::string because = question.because + (has_trial ? " Press Play to watch it." : "");
-  Json file{{"title", "What happens next?"},
+  Json file{{"title", kQuestionTitles.at(static_cast<std::size_t>(question.kind))},
             {"task", "Predict it from the picture."},
             {"because", "Right. " + because}};
   for (std::size_t i = 0; i < question.choices.size(); ++i) {
@@ -104,6 +121,7 @@ std::string file_name_of(const std::string& title, const std::string& json) {
     if (std::isalnum(byte) != 0) name += static_cast<char>(std::tolower(byte));
     if (std::isalnum(byte) == 0 && !name.ends_with('_')) name += '_';
   }
+  if (!name.ends_with('_')) name += '_';
   base::Hasher hasher;
   hasher.add(json);
   return name + base::hex(hasher.digest()).substr(0, 6) + ".json";

@@ -47,8 +47,9 @@ void set_solution(Draft& draft, std::vector<lab::Action> solution, sim::TimeUs s
 const char* variation_in(const sim::World& world, bool has_goal = true) {
   if (!world.config().names.empty())
     return "All students get your server names, so a copied file may go unnoticed. ";
-  return has_goal ? "Each student gets other server names and values, so a copied file is refused. "
-                  : "Each student gets other server names. ";
+  return has_goal
+             ? "Each student gets other server names, so a copied file is refused. Values may differ too. "
+             : "Each student gets other server names. ";
 }
 
 // A read may return a value that is too long for an answer.

@@ -259,9 +259,8 @@ lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& ans
   if (attack.is_too_long)
     attack.failure = "The run was stopped after " + base::grouped(lab::kMaxAnswerWorldSteps) + " events.";
   if (attack.wins || attack.is_too_long || !attack.next.empty()) co_return std::move(attack);
-  const auto advice = std::ranges::find_if(
-      puzzle.advice, [&](const lab::Advice& one) { return one.holds.holds(board.world()); });
-  attack.failure = advice != puzzle.advice.end() ? advice->says : "These moves do not reach the goal.";
+  const lab::Advice* advice = lab::advice_for(puzzle.advice, board.world());
+  attack.failure = advice != nullptr ? advice->says : "These moves do not reach the goal.";
   co_return std::move(attack);
 }
 

@@ -105,7 +105,8 @@ std::optional<Question> next_leader(const Asker& asker) {
     question.servers.push_back(leader);
   }
   start.lose_messages();
-  question.text += "All messages in flight are lost. Who could win the next election?";
+  if (!asker.world.flights().empty()) question.text += "All messages in flight are lost. ";
+  question.text += "Who could win the next election?";
 
   std::vector<raft::NodeId> running;
   std::vector<raft::NodeId> winners;
@@ -119,10 +120,9 @@ std::optional<Question> next_leader(const Asker& asker) {
     if (wins) {
       winners.push_back(node);
       question.because +=
-          asker.world.name(node) + " won a trial election: " + log_end(asker.world, node) + ". ";
+          asker.world.name(node) + " wins if it times out first: " + log_end(asker.world, node) + ". ";
     } else {
-      losers += asker.world.name(node) +
-                " did not get a majority of the votes: " + log_end(asker.world, node) + ". ";
+      losers += asker.world.name(node) + " gets too few votes: " + log_end(asker.world, node) + ". ";
     }
     if (winners.size() <= 1) question.shows = trial.demonstration();
   }
