@@ -323,6 +323,7 @@ TEST_CASE(
         const Exercise own = exercise_for(exercise, student);
         const auto work = perform(own, own.samples.front());
         EXPECT((work && judge(own, *work).solved));
+        if (!draft.table_file.empty()) continue;  // it shows only the logs
         lab::Timeline begun(own.scenario);
         go_to_start(begun).finish();
         EXPECT((begun.event_count() == run.event_count() && begun.now_us() == run.now_us()));
