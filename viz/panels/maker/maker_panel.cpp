@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "classroom/exercises/exercise.h"
 #include "classroom/making/drafts.h"
 #include "viz/actions/maker_choice.h"
 #include "viz/drawing/scrolled.h"
@@ -141,7 +142,6 @@ class MakerPanel {
   }
 
   void draw_wording(const Draft& draft) {
-    constexpr std::size_t kMaxHints = 3;
     const auto found = view_.wordings.find(draft.label);
     const MakerView::Wording* wording = found == view_.wordings.end() ? nullptr : &found->second;
     const std::string& task = wording != nullptr && !wording->task.empty() ? wording->task : draft.task;
@@ -161,7 +161,7 @@ class MakerPanel {
       std::erase(all, "");
       return;
     }
-    if (hints == kMaxHints || adds) return;
+    if (hints == classroom::kMaxExerciseHints || adds) return;
     Rect row = column_.cut_top(ui_.narrow() ? control_ : 28).inset(-10, 0);
     if (link(row, "maker.add_hint", "Add a hint")) begin_writing(MakerWrites::Hint, "", hints);
   }

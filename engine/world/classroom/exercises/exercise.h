@@ -27,6 +27,7 @@
 namespace raftarium::classroom {
 
 inline constexpr int kExerciseVersion = 1;
+inline constexpr std::size_t kMaxExerciseHints = 3;
 
 // The answer of a student who claims that the goal of an exercise by hand cannot be reached.
 inline constexpr const char* kCannotBeDone = "It cannot be done";

@@ -26,7 +26,6 @@ using json::Json;
 
 constexpr std::size_t kMaxText = 2000;
 constexpr std::size_t kMaxShort = 300;
-constexpr std::size_t kMaxHints = 3;
 constexpr std::size_t kMaxAnswers = 32;  // the bits of an AnswerSet
 constexpr std::size_t kMaxCases = 10;
 constexpr std::size_t kMaxGoals = 10;
@@ -62,12 +61,12 @@ class Reader {
         fields_.complain(path, "expected the fields that differ in this case, without \"cases\"");
       ++exercise_.cases;
     });
-    each("hints", kMaxHints, [&](const Json& value, const std::string& path) {
+    each("hints", kMaxExerciseHints, [&](const Json& value, const std::string& path) {
       if (!value.is_string())
         return fields_.complain(path, "expected a string, got " + json::kind_of(value));
       exercise_.hints.push_back(value.get<std::string>());
     });
-    each("own_words", kMaxHints, [&](const Json& value, const std::string& path) {
+    each("own_words", kMaxExerciseHints, [&](const Json& value, const std::string& path) {
       if (!value.is_string() || value.get_ref<const std::string&>().empty())
         fields_.complain(path, "expected a word, got " + json::kind_of(value));
     });

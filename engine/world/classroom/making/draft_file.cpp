@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/hash.h"
 #include "base/text.h"
+#include "classroom/catalog/library.h"
 #include "classroom/exercises/exercise.h"
 #include "classroom/making/drafts.h"
 #include "classroom/making/move_search.h"
@@ -42,8 +42,7 @@ std::pair<std::string, std::string> words_of_goal(const lab::TypedGoal& goal) {
     case Typed::Other:
       break;
   }
-  std::string says = goal.what.ends_with(goal.reached.text() + " holds") ? goal.reached.text()
-                                                                         : lab::as_sentence(goal.what);
+  std::string says = goal.subject.empty() ? lab::as_sentence(goal.what) : goal.subject;
   if (says.ends_with('.')) says.pop_back();
   return {"Can you reach the goal?", says};
 }
@@ -115,16 +114,9 @@ Json file_of_moment(const Draft& draft, const lab::Timeline& start) {
 }
 
 std::string file_name_of(const std::string& title, const std::string& json) {
-  std::string name;
-  for (const char letter : title) {
-    const auto byte = static_cast<unsigned char>(letter);
-    if (std::isalnum(byte) != 0) name += static_cast<char>(std::tolower(byte));
-    if (std::isalnum(byte) == 0 && !name.ends_with('_')) name += '_';
-  }
-  if (!name.ends_with('_')) name += '_';
   base::Hasher hasher;
   hasher.add(json);
-  return name + base::hex(hasher.digest()).substr(0, 6) + ".json";
+  return name_from_title(title) + '_' + base::hex(hasher.digest()).substr(0, 6) + ".json";
 }
 
 }  // namespace

@@ -163,7 +163,8 @@ base::Result<TypedGoal> read_typed_goal(std::string_view text, const sim::World&
       named += (i == 0 ? "" : " ") + words[i];
     return goal_about_entry(kind, before == "write" || before == "newest write" ? "" : named, world);
   }
-  auto goal = with_predicate({GoalKind::Other, {}, std::string(text) + " holds"}, std::string(text), world);
+  const std::string predicate(text);
+  auto goal = with_predicate({GoalKind::Other, {}, predicate + " holds", "", predicate}, predicate, world);
   if (goal) return goal;
   const std::string& mistakes = goal.error().message;
   return base::Error{

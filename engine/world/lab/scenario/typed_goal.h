@@ -24,7 +24,7 @@ struct TypedGoal {
   Predicate reached;
   std::string what;       // a clause for sentences: "two servers lead at once"
   std::string note{};     // what it means if the goal is reached; may be empty
-  std::string subject{};  // of the last three kinds: "x=5", "entry 2" or "S3"
+  std::string subject{};  // of the last three kinds: "x=5", "entry 2" or "S3"; of a predicate: its text
   raft::EntryId entry{};  // that is to be lost or committed
 };
 
