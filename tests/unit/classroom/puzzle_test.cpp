@@ -33,7 +33,7 @@ base::Status each_attack(const lab::Answer& round, base::FunctionRef<bool(const 
   return search_attacks(round, Rules::Broken, budget, visit);
 }
 
-// The example of the teachers' guide, with these texts replaced.
+// The example of the manual's "Write a chapter", with these texts replaced.
 lab::Chapter all_must_vote(const std::vector<std::pair<std::string, std::string>>& edits = {}) {
   std::string text = R"md(# Week 3
 ## How many votes should a candidate need?
