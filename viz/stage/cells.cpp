@@ -44,8 +44,9 @@ Words text_in_cell(const EntryView& entry, const Pen& pen, float width) {
 Words term_in_cell(const EntryView& entry, const Pen& pen, float width) {
   if (!entry.shows_term) return {};
   const Words number = digits(entry.term.value());
-  const Words term = "term " + number;
-  return text_width(pen, term) <= width ? term : number;
+  // Measured with the widest digit, so that a row of cells does not mix both forms.
+  const float wanted = text_width(pen, "term ") + text_width(pen, "4") * static_cast<float>(number.size());
+  return wanted <= width ? "term " + number : number;
 }
 
 // The same, with "retry" if it is one and there is room for both.

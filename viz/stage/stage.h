@@ -40,7 +40,7 @@ Words whole_member(const Frame&, const MemberView&);
 // The switch between the arrangements. `has_rows`: the stage shows them now.
 void draw_switcher(Ui&, Rect area, StageView&, bool has_rows, bool offers_sequence);
 inline float switcher_width(const Ui& ui, bool offers_sequence) {
-  return ui.narrow() ? 68.0F : offers_sequence ? 190.0F : 112.0F;
+  return offers_sequence ? (ui.narrow() ? 77.0F : 190.0F) : (ui.narrow() ? 68.0F : 112.0F);
 }
 void draw_sequence(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area, const StageOptions&);
 
