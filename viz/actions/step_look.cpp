@@ -24,6 +24,20 @@ lab::StageDetails details_of_run(const lab::AnswerRunSpec& run, std::size_t vari
   return details;
 }
 
+void add_points(std::span<const lab::StepPoint> points, DecisionMark& mark) {
+  for (const lab::StepPoint& point : points) {
+    const auto id = static_cast<std::size_t>(point.server.value());
+    mark.pointed.named.set(id);
+    if (point.to != raft::kNone) {
+      mark.pointed.named.set(static_cast<std::size_t>(point.to.value()));
+      mark.pointed.messages.emplace_back(point.server, point.to);
+      continue;
+    }
+    if (point.first.is_zero()) (point.is_value ? mark.pointed.values : mark.pointed.servers).set(id);
+    if (!point.first.is_zero()) mark.cells.push_back({point.server, point.first, point.last});
+  }
+}
+
 }  // namespace
 
 void arrange_for_answer(const lab::AnswerRunSpec& run, std::size_t variant, Selection& selection) {
@@ -65,17 +79,15 @@ void mark_answer_step(const lab::AnswerStep& step, Frame& frame) {
     if (mention.what.server != raft::kNone)
       mark.pointed.named.set(static_cast<std::size_t>(mention.what.server.value()));
   }
-  for (const lab::StepPoint& point : step.points) {
-    const auto id = static_cast<std::size_t>(point.server.value());
-    mark.pointed.named.set(id);
-    if (point.to != raft::kNone) {
-      mark.pointed.named.set(static_cast<std::size_t>(point.to.value()));
-      mark.pointed.messages.emplace_back(point.server, point.to);
-      continue;
-    }
-    if (point.first.is_zero()) (point.is_value ? mark.pointed.values : mark.pointed.servers).set(id);
-    if (!point.first.is_zero()) mark.cells.push_back({point.server, point.first, point.last});
-  }
+  add_points(step.points, mark);
+  frame.decision = std::make_shared<const DecisionMark>(std::move(mark));
+}
+
+void mark_points(std::span<const lab::StepPoint> points, Frame& frame) {
+  DecisionMark mark;
+  mark.event = frame.event;
+  mark.time_us = frame.time_us;
+  add_points(points, mark);
   frame.decision = std::make_shared<const DecisionMark>(std::move(mark));
 }
 

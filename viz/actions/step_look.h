@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <span>
 
 #include "classroom/answers/chapter.h"
 #include "viz/actions/selection.h"
@@ -25,5 +26,7 @@ void arrange_for_answer(const lab::AnswerRunSpec& run, std::size_t variant, Sele
 void select_for_step(const lab::AnswerStep& step, Selection& selection);
 // Marks what the step points at, and keeps the servers that its sentence names in front.
 void mark_answer_step(const lab::AnswerStep& step, Frame& frame);
+// Marks these in place of the last decision.
+void mark_points(std::span<const lab::StepPoint> points, Frame& frame);
 
 }  // namespace raftarium::viz

@@ -76,6 +76,10 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   const bool has_card_below = bench_.chrome().card && !bench_.chrome().card->keeps_caption &&
                               (selection.presenting || (guide.is_lesson() && ui.narrow()));
   sight.caption = !has_card_below && !sight.compares;
+  // On a phone, the answers need the room of a clock that cannot run.
+  if (is_exercise && ui.narrow() && bench_.chrome().card->still) sight.playback = sight.caption = false;
+  // The marks of a question about logs need the caption's room until the clock runs.
+  if (is_exercise && ui.narrow() && bench_.chrome().card->grid && frame.event == 0) sight.caption = false;
   if (is_exercise && !sight.story) add_wanted_panels(sight, frame, selection);
   if (!is_about_runs(bench_.view())) {
     sight = {.settings = true,

@@ -43,7 +43,6 @@ inline constexpr const char* kSubmit = "Submit …";
 inline constexpr const char* kPreparingRun = "Preparing the run …";
 inline constexpr const char* kWaitAndSee = "Let's see.";
 inline constexpr const char* kRunExperiment = "Run the experiment";
-inline constexpr const char* kThenSee = "Choose an answer, then watch what happens.";
 inline constexpr const char* kChooseAll = "Choose every right answer, then press Check.";
 inline constexpr const char* kOnlyPredict = "This exercise asks for a prediction, so actions are disabled.";
 inline constexpr const char* kExerciseIsOver = "This exercise ends here. Rewind, or start over.";

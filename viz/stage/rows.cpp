@@ -138,10 +138,14 @@ void arrange_rows(Stage& stage) {
   const float server = std::max(2 * outer_radius(stage.plain_radius), 24.0F);
   matrix.names = matrix.lane + server + words + 10;
   matrix.margin = matrix.names - 46 * scale;
-  matrix.values =
-      frame.cluster == nullptr || is_half || !stage.outlook.empty() || shows_progress(stage.selection) ? 0
-      : is_wide ? std::min(rest.w * 0.14F, 132 * scale)
-                : 64;
+  // The logs that an exercise asks about have to fit a phone.
+  const bool needs_room = !is_wide && stage.selection.guide.allowed_acts && frame.cluster != nullptr &&
+                          !frame.cluster->logs.empty();
+  matrix.values = frame.cluster == nullptr || needs_room || is_half || !stage.outlook.empty() ||
+                          shows_progress(stage.selection)
+                      ? 0
+                  : is_wide ? std::min(rest.w * 0.14F, 132 * scale)
+                            : 64;
   measure_columns(frame, stage.selection, stage.decision,
                   {rest.x, rest.y, rest.w - (is_wide || is_half ? 8.0F : 0.0F), rest.h}, matrix);
   matrix.heading = matrix.top - above - matrix.header / 2;

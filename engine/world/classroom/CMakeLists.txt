@@ -30,7 +30,7 @@ raftarium_module(
     making/draft_file.cpp making/drafts.cpp making/move_search.cpp making/proofs.cpp making/table_exercise.cpp
     game/episode_builder.cpp game/game.cpp game/level.cpp game/level_episodes.cpp game/mistakes.cpp game/safeguards.cpp
     game/shortcuts.cpp game/decision_point.cpp game/decision_prompts.cpp game/decision_rules.cpp
-    lessons/goal_fields.cpp lessons/lesson.cpp lessons/lesson_check.cpp lessons/lesson_fields.cpp
+    lessons/goal_fields.cpp lessons/lesson.cpp lessons/lesson_check.cpp lessons/lesson_fields.cpp lessons/step_point.cpp
     lessons/lesson_source.cpp lessons/lesson_text.cpp
     open_board/aftermath.cpp open_board/board.cpp open_board/moves.cpp open_board/outlook.cpp open_board/puzzle.cpp
     open_board/puzzle_check.cpp open_board/puzzle_words.cpp

@@ -169,8 +169,11 @@ TEST_CASE("Each seed generates the case that it did in the fourth release") {
   constexpr std::array kReleased{0xd8582f0eU, 0xa477d872U, 0xbe064703U};
   for (std::size_t i = 0; i < kReleased.size(); ++i) {
     std::string cases;
-    for (std::uint64_t seed = 1; seed <= 50; ++seed)
-      cases += with_generated_case({{"generator", kGenerators.at(i)}}, seed).dump();
+    for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+      auto one = with_generated_case({{"generator", kGenerators.at(i)}}, seed);
+      for (const char* only_for_screen : {"point", "indexes"}) one.erase(only_for_screen);
+      cases += one.dump();
+    }
     EXPECT(base::crc32c(std::vector<std::uint8_t>(cases.begin(), cases.end())) == kReleased.at(i));
   }
 }

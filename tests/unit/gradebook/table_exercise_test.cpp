@@ -41,7 +41,52 @@ std::string feedback_on(const Exercise& exercise, const char* answer) {
   return judge(exercise, {answer, std::nullopt}).says;
 }
 
+// "S1[1-2] S3"
+std::string points_of(const Exercise& exercise) {
+  std::string all;
+  for (const lab::StepPoint& point : exercise.points) {
+    all += base::text(all.empty() ? "S" : " S", point.server.value());
+    if (!point.first.is_zero()) all += base::text('[', point.first, '-', point.last, ']');
+  }
+  return all;
+}
+
 }  // namespace
+
+TEST_CASE("An exercise about a table marks what its answer rests on") {
+  EXPECT(points_of(exercise_from_table(kFigure8Logs, Asked::Elect)) == "S1[3-3] S2[2-2] S3[2-2] S5[2-2]");
+  const Exercise safe = exercise_from_table(kFigure8Logs, Asked::Safe);
+  EXPECT((safe.indexes && points_of(safe) == "S1[1-1] S2[1-1] S3[1-1] S5[1-1]"));
+  EXPECT(points_of(exercise_from_table(kFigure8Logs, Asked::Repair, 4)) == "S1[1-1]");
+  EXPECT(points_of(exercise_from_table("2; 2; 1", Asked::Repair, 0)) == "S3");
+  for (const char* wrong : {R"("S9[1]")", R"("S1.value")", "3"}) {
+    std::string text = safe.text;
+    text.replace(text.find(R"("S1[1-1]")"), 9, wrong);
+    EXPECT(read_exercise("a.json", text).error().message.contains("expected S2, S2[3] or S2[3-5], got"));
+  }
+}
+
+TEST_CASE("The marks of generated logs add up to the answer") {
+  for (int student = 0; student < 30; ++student) {
+    const auto own = [&](const char* name) {
+      return exercise_for(*find_exercise(name), base::text(student));
+    };
+    const Exercise wins = own("possible_leaders");
+    std::string winners;
+    for (const lab::StepPoint& point : wins.points)
+      winners += base::text(winners.empty() ? "S" : ", S", point.server.value());
+    EXPECT(winners == wins.samples.front().answer);
+    const Exercise safe = own("safe_entries");
+    REQUIRE_FALSE(safe.points.empty());
+    for (const lab::StepPoint& point : safe.points)
+      EXPECT(base::text(point.last) == safe.samples.front().answer);
+    const Exercise deletes = own("deleted_entries");
+    std::uint64_t deleted = 0;
+    for (const lab::StepPoint& point : deletes.points)
+      deleted += point.first.is_zero() ? 0 : point.last.value() - point.first.value() + 1;
+    EXPECT(base::text(deleted) == deletes.samples.front().answer);
+  }
+}
 
 TEST_CASE("Each question about Figure 8 becomes an exercise with the paper's answer") {
   const Exercise occurs = exercise_from_table(kFigure8Logs, Asked::Occur);

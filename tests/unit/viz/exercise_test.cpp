@@ -144,45 +144,6 @@ TEST_SUITE("exercises on the screen") {
     EXPECT(term() == 1);
   }
 
-  TEST_CASE(
-      "on a phone an exercise keeps the logs that it gives in sight, and its last answer can be reached") {
-    for (const classroom::Exercise& exercise : classroom::exercises()) {
-      if (!exercise.level.empty()) continue;  // its card has the log, see game_test.cpp
-      CAPTURE(exercise.name);
-      Screen student({390, 664});
-      REQUIRE(student.app().open_exercise(exercise.name).ok());
-      student.draw(3);
-      EXPECT(student.has("tab.logs") == (exercise.kind() != classroom::ExerciseKind::Predict));
-      // The ring has only the ends of the logs.
-      if (!student.frame().cluster->logs.empty()) EXPECT(student.words_in("panel.dock").contains("S1\n"));
-      for (int i = 0; i < 5 && student.has("card.more"); ++i) student.click("card.more");
-      // Above the field for a rule, each tap brings only a line.
-      if (!exercise.repair.empty()) student.wheel(-1'000);
-      EXPECT_FALSE(student.has("card.more"));
-      if (!exercise.goals.empty()) continue;  // its question comes after the goals
-      const std::string last = exercise.repair.empty()
-                                   ? "card.choice." + std::to_string(exercise.answers.size() - 1)
-                                   : "card.field";
-      REQUIRE(student.has(last));
-      EXPECT(student.region(last).h >= kTouchTarget);
-    }
-  }
-
-  TEST_CASE("a question about logs gives them the room, and nothing gives its answer away") {
-    Screen student;
-    REQUIRE(student.app().open_exercise("safe_entries").ok());
-    student.draw(3);
-    EXPECT((student.app().workbench().selection().stage.rows && student.region("stage").h > 550));
-    EXPECT(student.region("card.choice.4").y == student.region("card.choice.0").y);
-    EXPECT(student.region("card.choice.9").y == student.region("card.choice.5").y);
-    EXPECT_FALSE(student.has("panel.story"));
-    EXPECT(student.words_in("panel.caption") == "The clock stands still until you answer.\n");
-    student.click("transport.play");
-    student.draw(3);
-    EXPECT(student.frame().time_us == 0);
-    EXPECT(student.view("notice").contains(text::kSolveFirst));
-  }
-
   TEST_CASE("a violation that gives the answer away is shown only after the answer") {
     Screen student;
     REQUIRE(student.app().open_exercise("early_answer").ok());

@@ -176,11 +176,16 @@ TEST_SUITE("cards") {
 
   TEST_CASE("a phone in landscape shows an answer, and that there are more") {
     Screen phone(kLandscape);
-    REQUIRE(phone.app().open_exercise("votes_in_figure_7").ok());
+    REQUIRE(phone.app().open_exercise("longest_log").ok());
     phone.draw(3);
     EXPECT(height_of(phone, "card.choice.0") >= kTouchTarget);
     phone.click("card.more");
     phone.draw(30);
+    EXPECT(height_of(phone, "card.choice.3") >= kTouchTarget);
+    EXPECT_FALSE(phone.has("card.more"));
+    // Short answers stand side by side.
+    REQUIRE(phone.app().open_exercise("votes_in_figure_7").ok());
+    phone.draw(3);
     EXPECT(height_of(phone, "card.choice.3") >= kTouchTarget);
     EXPECT_FALSE(phone.has("card.more"));
     phone.click("card.choice.3");

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
 #include "classroom/exercises/start.h"
+#include "viz/actions/step_look.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -68,12 +70,11 @@ void ExerciseActivity::begin() {
   show();
 }
 
-// The ring shows only the end of each log. A phone's stage is too small for whole ones.
+// The ring shows only the end of each log.
 void ExerciseActivity::arrange_logs() {
   Selection& selection = bench().selection();
-  was_narrow_ = selection.narrow;
-  if (fit_into_rows(own())) selection.stage.rows = had_rows_ || !selection.narrow;
-  if (fit_into_rows(own()) && !selection.narrow) {
+  if (fit_into_rows(own())) {
+    selection.stage.rows = true;
     selection.stage.sequence = false;
     return selection.close_dock();
   }
@@ -122,6 +123,7 @@ void ExerciseActivity::show() {
         own().is_by_hand() ? lab::paragraph(terms) : lab::paragraph(terms, lab::Phrase::Face::Strong));
     if (has_failed && progress_.solved()) card.verdict += std::string(" ") + text::kNotAtFirst;
   }
+  bench().source().invalidate();  // for trim()
   bench().show(std::move(card));
 }
 
@@ -175,6 +177,7 @@ bool ExerciseActivity::is_overtaken() {
 void ExerciseActivity::next() {
   if (progress_.solved()) return navigator().open_next_exercise(own().name);
   if (progress_.is_settled()) return back();
+  if (const auto picked = progress_.picked()) return choose(*picked);
   if (progress_.repairs() || is_overtaken()) return;  // a rule's field has the button that checks
   progress_.check(timeline());
   keep_submission();
@@ -194,6 +197,8 @@ void ExerciseActivity::choose(std::size_t answer) {
   if (is_overtaken()) return;
   const bool predicts = progress_.waits_for_answer() && experiment().empty() && !own().states_answers();
   progress_.choose(answer, timeline());
+  if (own().indexes) bench().selection().entry.reset();
+  if (progress_.pick(std::nullopt)) bench().selection().clear();
   keep_submission();
   show();
   if (!predicts || progress_.waits_for_answer() || timeline().now_us() >= timeline().scenario().end_us())
@@ -248,28 +253,41 @@ std::string ExerciseActivity::refusal(const sim::Command& command) const {
 
 void ExerciseActivity::begin_picture(double real_s) { progress_.spend(std::min(real_s, kLongestGapS)); }
 
-// A click on a server only ticks a box. If it were the answer itself, a look at a server could cost the point.
+// A click on the stage only picks an answer. If it gave that answer, a look at a server could cost the point.
 void ExerciseActivity::follow() {
   FreePlay::follow();
+  if (!progress_.waits_for_answer()) return;
   Selection& selection = bench().selection();
-  if (fit_into_rows(own()) && selection.narrow != was_narrow_) arrange_logs();
-  if (!selection.chosen || selection.member == raft::kNone || !progress_.waits_for_answer() ||
-      !has_servers_to_tick(own()))
-    return;
-  const auto answer =
-      std::ranges::find(own().answers, timeline().world().name(selection.member), &classroom::Answer::says);
-  selection.clear();
-  if (answer != own().answers.end()) choose(static_cast<std::size_t>(answer - own().answers.begin()));
+  std::string clicked;
+  if (selection.chosen && selection.member != raft::kNone)
+    clicked = timeline().world().name(selection.member);
+  if (own().indexes) clicked = selection.entry ? base::text(*selection.entry) : "";
+  const auto found = std::ranges::find(own().answers, clicked, &classroom::Answer::says);
+  std::optional<std::size_t> answer;
+  if (found != own().answers.end()) answer = static_cast<std::size_t>(found - own().answers.begin());
+  if (!own().several) {
+    if (progress_.pick(answer)) show();
+  } else if (answer) {
+    selection.clear();
+    choose(*answer);
+  }
+}
+
+// The first caption, which would otherwise repeat the card's title.
+const char* ExerciseActivity::invitation() const {
+  if (own().is_by_hand()) return "Click a server or a waiting message to make a move.";
+  if (!progress_.waits_for_answer()) return "Press Play to let the clock run.";
+  if (own().indexes) return "Click an entry to choose its index.";
+  if (has_servers_to_tick(own())) return "Click a server to choose it.";
+  const bool plays = own().experiment.json.empty() && !own().states_answers();
+  return plays ? "Choose an answer, then watch what happens." : "The clock stands still until you answer.";
 }
 
 void ExerciseActivity::trim(Frame& frame) const {
   if (progress_.is_quiet()) progress_.keep_quiet(frame);
-  // The first caption, which would repeat the card's title.
-  const bool is_asked = progress_.waits_for_answer();
-  frame.scenario_title = own().is_by_hand() ? "Click a server or a waiting message to make a move."
-                         : is_asked && has_servers_to_tick(own()) ? "Click a server to choose it."
-                         : is_asked ? "The clock stands still until you answer."
-                                    : "Press Play to let the clock run.";
+  if (progress_.is_settled() && !own().points.empty() && frame.time_us == 0)
+    mark_points(own().points, frame);
+  frame.scenario_title = invitation();
   frame.scenario_description.clear();
 }
 

@@ -63,6 +63,7 @@ class ExerciseActivity : public FreePlay {
   const classroom::Exercise& own() const { return progress_.exercise(); }
   void show();
   void arrange_logs();
+  const char* invitation() const;
   void keep_submission();
   void recall_answer();
   // Returns true, and goes on to the round that is due, if another window has answered this one.
@@ -71,8 +72,7 @@ class ExerciseActivity : public FreePlay {
   StudentWork& work_;
   const ImportedTasks& imported_;
   Exercising progress_;
-  bool had_rows_ = false;    // the stage, before the exercise
-  bool was_narrow_ = false;  // when the logs were arranged
+  bool had_rows_ = false;  // the stage, before the exercise
   bool needs_id_ = !classroom::is_same_for_all(own());
 };
 

@@ -109,14 +109,13 @@ Card Exercising::card() const {
   if (shows_reasons())
     card.text.push_back(
         lab::paragraph(own_.question + " Your answer: " + own_.answers[*chosen_].says + "."));
-  if (shows_answers())
+  if (shows_answers() && (shows_reasons() || own_.question != own_.title))
     card.text.push_back(
         lab::paragraph(shows_reasons() ? own_.second_question : own_.question, lab::Phrase::Face::Strong));
   card.still = waits_for_answer();
   if (!own_.experiment.json.empty()) card.measure = text::kRunExperiment;
   card.grid = own_.states_answers();
   if (card.still && own_.several) card.text.push_back(lab::paragraph(text::kChooseAll));
-  if (card.still && card.measure.empty() && !card.grid) card.text.push_back(lab::paragraph(text::kThenSee));
   for (std::size_t i = 0; i < own_.goals.size(); ++i)
     card.goals.push_back({own_.goals[i].says, i < reached_});
   // The chosen answer is marked right or wrong when it has been judged.
@@ -124,6 +123,7 @@ Card Exercising::card() const {
     using Mark = Card::Choice::Mark;
     Mark mark = chosen == i ? Mark::Chosen : Mark::None;
     if (judgement_ && chosen == i) mark = judgement_->solved ? Mark::Right : Mark::Wrong;
+    if (picked_ == i) mark = Mark::Chosen;
     if ((ticked_ >> answers[i].place & 1U) != 0) mark = solved() ? Mark::Right : Mark::Chosen;
     card.choices.push_back({mark, answers[i].says, "", own_.several});
   }
@@ -133,14 +133,14 @@ Card Exercising::card() const {
     card.verdict = judgement_->refused.empty() ? judgement_->says : judgement_->refused;
     card.is_good = judgement_->solved;
     // No box is marked as wrong, so the text must say it.
-    if (own_.several && !card.is_good) card.verdict.insert(0, "Not yet. ");
+    if (own_.several && !is_settled()) card.verdict.insert(0, "Not yet. ");
   } else if (has_answered()) {
     card.verdict = text::kWaitAndSee;
     card.waits = true;
     card.is_good = true;
   }
   if (!solved()) {
-    if (!all_reached() || ticked_ != 0) card.button = text::kCheck;
+    if (!all_reached() || ticked_ != 0 || picked_) card.button = text::kCheck;
     if (hints_ < own_.hints.size()) card.hint = text::kHint;
   }
   if (offers_submission()) card.hint = text::kSubmit;

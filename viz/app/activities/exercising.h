@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "classroom/submissions/submission.h"
 #include "lab/timeline/timeline.h"
@@ -30,6 +31,12 @@ class Exercising {
     return own_.goals.empty() && !finds_bug() && !(own_.states_answers() ? is_settled() : has_answered());
   }
   void choose(std::size_t answer, const lab::Timeline& timeline);
+  // Marks an answer without giving it. Returns true if that changes the card.
+  bool pick(std::optional<std::size_t> answer) {
+    if (shows_reasons()) answer.reset();
+    return std::exchange(picked_, answer) != answer;
+  }
+  std::optional<std::size_t> picked() const { return picked_; }
   // Judges an expression for the rule to repair. A syntax error is explained, and is not an attempt. In an exercise by
   // hand, the text is the reason why it cannot be done.
   void write(const std::string& expression, const lab::Timeline& timeline);
@@ -81,6 +88,7 @@ class Exercising {
   std::size_t hints_ = 0;              // shown
   std::size_t reached_ = 0;            // goals
   std::optional<std::size_t> chosen_;  // answer
+  std::optional<std::size_t> picked_;  // on the stage, and not yet given
   classroom::AnswerSet ticked_ = 0;    // instead of `chosen_`, if there are several right answers
   std::optional<std::size_t> reason_;
   bool claims_ = false;       // the student has chosen "It cannot be done"

@@ -38,9 +38,17 @@ float height_of_choice(const Card::Choice& choice, const Ui& ui, bool narrow, fl
   return std::max(narrow ? kTouchTarget : 32.0F, words + 14);
 }
 
-// Short answers stand side by side in a wide window, in rows of equal length.
+// While an answer is being tested, and after a right one, a phone shows only the chosen answer. The logs, which it is
+// about, need the room. Of a grid it shows none, because the verdict repeats the answer.
+bool is_answered(const Card& card) {
+  if (card.shape == Card::Shape::Game) return false;
+  return card.waits || (!card.choices.empty() && !card.verdict.empty() && card.is_good);
+}
+
+// Short answers stand side by side, in rows of equal length.
 std::size_t columns_of_choices(const Card& card, const Ui& ui, bool narrow, float width) {
-  if ((narrow && !card.grid) || card.choices.empty()) return 1;
+  const bool is_list = narrow && !card.grid && (card.shape != Card::Shape::Task || is_answered(card));
+  if (is_list || card.choices.empty()) return 1;
   float widest = 0;
   for (const Card::Choice& choice : card.choices)
     widest = std::max(widest, text_width(pen_of_card(ui, 0), choice.says));
@@ -54,12 +62,6 @@ float height_of_goal(const Card::Goal& goal, const Ui& ui, float width) {
   return wrapped_height(pen_of_card(ui, 0), width - kSign, goal.says) + 6;
 }
 
-// While an answer is being tested, and after a right one, a phone shows only the chosen answer. The logs, which it is
-// about, need the room. Of a grid it shows none, because the verdict repeats the answer.
-bool is_answered(const Card& card) {
-  if (card.shape == Card::Shape::Game) return false;
-  return card.waits || (!card.choices.empty() && !card.verdict.empty() && card.is_good);
-}
 // Choices that belong to questions are drawn with those.
 bool has_own_choices(const Card& card) { return !card.choices.empty() && card.questions.empty(); }
 bool shows_choice(const Card& card, const Card::Choice& choice, bool narrow) {

@@ -29,6 +29,7 @@
 #include "classroom/answers/stage_details.h"
 #include "classroom/lessons/goals.h"
 #include "classroom/lessons/lesson.h"
+#include "classroom/lessons/step_point.h"
 #include "classroom/open_board/moves.h"
 #include "lab/scenario/scenario.h"
 #include "lab/scenario/sheet_rules.h"
@@ -41,15 +42,6 @@ inline constexpr std::size_t kLongestSentence = 112;  // characters of a step's 
 // The steps of a run must end within this time, and this many steps of its world.
 inline constexpr sim::TimeUs kMaxAnswerUs = 120'000'000;
 inline constexpr std::uint64_t kMaxAnswerWorldSteps = 200'000;
-
-// Something that a step marks on the stage: "S2", "S2[3]", "S2[3-5]", "S2.value" or "S2>S1".
-struct StepPoint {
-  raft::NodeId server;
-  raft::Index first{};  // 0: no entries
-  raft::Index last{};
-  bool is_value = false;
-  raft::NodeId to{};  // marks the message that is on its way from `server` to this one
-};
 
 // A step ends with the first event, after the step before it, at which `until` holds and `server` applies `rule`.
 struct AnswerStep {

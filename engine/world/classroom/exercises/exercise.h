@@ -20,6 +20,7 @@
 #include "base/result.h"
 #include "classroom/game/decision_point.h"
 #include "classroom/lessons/goals.h"
+#include "classroom/lessons/step_point.h"
 #include "lab/scenario/scenario.h"
 #include "lab/timeline/resumable.h"
 #include "lab/timeline/run.h"
@@ -86,8 +87,10 @@ struct Exercise {
   lab::Scenario scenario;          // includes `bugs` if there is a bug to find: do not show it
   std::string question;
   std::vector<Answer> answers;
-  bool several = false;         // all right answers have to be chosen; see answer_of()
-  std::vector<ShownLog> table;  // for each server; empty: the screen shows the scenario's logs
+  bool several = false;                // all right answers have to be chosen; see answer_of()
+  bool indexes = false;                // the answers are log indexes, so a click on an entry picks one
+  std::vector<lab::StepPoint> points;  // what shows why the answer is right, before the clock runs
+  std::vector<ShownLog> table;         // for each server; empty: the screen shows the scenario's logs
   std::string generator;        // makes each student's logs and answers (generated_case.h); may be empty
   std::string second_question;  // asks why; empty if there is none
   std::vector<Answer> reasons;  // its answers

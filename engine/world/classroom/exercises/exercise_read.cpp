@@ -49,7 +49,8 @@ class Reader {
                                        "formerly", "refuted_by", "second_question", "reasons",
                                        "because",  "cases",      "experiment",      "lowest",
                                        "winner",   "several",    "table",           "generator",
-                                       "repair",   "level",      "impossible"}))
+                                       "repair",   "level",      "impossible",      "indexes",
+                                       "point"}))
       return;
     heading();
     exercise_.question = fields_.text(root_, "", "question", kMaxText, false);
@@ -78,6 +79,7 @@ class Reader {
          [&](const Json& value, const std::string& path) { shown_log(value, path); });
     if (root_.contains("table") && exercise_.table.size() != exercise_.scenario.cluster.members)
       fields_.complain("table", "expected a row for each server of the scenario");
+    each("point", kMaxAnswers, [&](const Json& value, const std::string& path) { point(value, path); });
     each("reasons", kMaxAnswers,
          [&](const Json& value, const std::string& path) { answer(value, path, exercise_.reasons); });
     each("unsaid", sim::kPropertyCount, [&](const Json& value, const std::string& path) {
@@ -209,6 +211,19 @@ class Reader {
     }
     if (exercise_.several && (root_.contains("reasons") || root_.contains("goals")))
       fields_.complain("several", R"(expected no "reasons" and no "goals" beside it)");
+    exercise_.indexes = fields_.truth(root_, "", "indexes").value_or(false);
+    if (exercise_.indexes && exercise_.several)
+      fields_.complain("indexes", R"(expected no "several" beside it)");
+  }
+
+  void point(const Json& value, const std::string& path) {
+    const auto found =
+        value.is_string() ? lab::parse_step_point(value.get<std::string>(), servers()) : std::nullopt;
+    if (!found || found->is_value || found->to != raft::kNone)
+      return fields_.complain(path, "expected S2, S2[3] or S2[3-5], got " + json::dumped(value));
+    if (!exercise_.states_answers() || exercise_.scenario.start)
+      return fields_.complain(path, R"(expected answers with "right", and a scenario without a "start")");
+    exercise_.points.push_back(*found);
   }
 
   void shown_log(const Json& value, const std::string& path) {

@@ -120,6 +120,10 @@ class CaseWriter {
   void wrong(const std::string& answer, const char* hears) {
     add(wrong_, R"({"answer":")" + answer + R"(","hears":")" + hears + "\"}");
   }
+  void point(unsigned row, unsigned first, unsigned last) {
+    add(points_, base::text("\"S", row + 1, '[', first, '-', last, "]\""));
+  }
+  void point(unsigned row) { add(points_, base::text("\"S", row + 1, '"')); }
   void timeout(unsigned at_ms, unsigned row) {
     add(actions_, base::text(R"({"at_ms":)", at_ms, R"(,"do":"timeout","node":"S)", row + 1, R"("})"));
   }
@@ -138,8 +142,8 @@ class CaseWriter {
       for (const raft::Term term : logs.rows[row].log) add(terms, base::text(term));
       add(table, base::text(R"("S)", row + 1, R"(":[)") + terms + "]");
     }
-    return "{" + more + R"("answers":[)" + answers_ + R"(],"because":")" + because +
-           R"(","solution":{"answer":")" + solution_ + R"("},"wrong":[)" + wrong_ +
+    return "{" + more + R"("point":[)" + points_ + R"(],"answers":[)" + answers_ + R"(],"because":")" +
+           because + R"(","solution":{"answer":")" + solution_ + R"("},"wrong":[)" + wrong_ +
            R"(],"scenario":{"cluster":{"members":5,"logs":{)" + table + R"(}},"actions":[)" + actions_ +
            "]}}";
   }
@@ -152,6 +156,7 @@ class CaseWriter {
   std::string solution_;
   std::string wrong_;
   std::string actions_;
+  std::string points_;
 };
 
 std::string who_wins_case(base::Prng& prng, CaseWriter out) {
@@ -165,6 +170,7 @@ std::string who_wins_case(base::Prng& prng, CaseWriter out) {
            winners == winners_by_shortcut(logs, log_last_term));
   for (unsigned row = 0; row < kRows; ++row) {
     const RowSet voters = voters_of(logs, row);
+    if (has_row(winners, row)) out.point(row, log_length(logs.rows[row]), log_length(logs.rows[row]));
     const std::string ends = base::text("S", row + 1, " ends with term ", log_last_term(logs.rows[row]),
                                         " at index ", log_length(logs.rows[row]), ". ");
     out.answer(row_names(1U << row), has_row(winners, row),
@@ -236,7 +242,11 @@ std::string safe_through_case(base::Prng& prng, CaseWriter out) {
   do {
     logs = draw_history(prng);
   } while (!fits());
-  const std::string winners = row_names(electable_rows(logs));
+  const RowSet electable = electable_rows(logs);
+  const std::string winners = row_names(electable);
+  for (unsigned row = 0; row < kRows; ++row) {
+    if (has_row(electable, row)) out.point(row, 1, wanted);
+  }
   const std::string danger =
       base::text("S", found.usurper + 1, " lacks the majority's entry at index ", wanted + 1, ", and ") +
       row_names(voters_of(logs, found.usurper)) + " would elect it.";
@@ -252,9 +262,11 @@ std::string safe_through_case(base::Prng& prng, CaseWriter out) {
   out.wrong(std::to_string(found.on_majority), "A majority is not enough");
   out.wrong(std::to_string(wanted - 1), "More is safe");
   out.lead(found.usurper);
-  return out.finish(logs, "Right. Only " + winners +
-                              base::text(" can be elected, and they agree through index ", wanted, ". ") +
-                              danger + " Press Play to watch it overwrite that entry.");
+  return out.finish(logs,
+                    "Right. Only " + winners +
+                        base::text(" can be elected, and they agree through index ", wanted, ". ") +
+                        danger + " Press Play to watch it overwrite that entry.",
+                    R"("indexes":true,)");
 }
 
 std::string deleted_entries_case(base::Prng& prng, CaseWriter out) {
@@ -278,9 +290,10 @@ std::string deleted_entries_case(base::Prng& prng, CaseWriter out) {
   std::vector<std::string> losses;
   for (unsigned row = 0; row < kRows; ++row) {
     const unsigned kept = shared_prefix(logs.rows[row], logs.rows[leader]);
-    if (kept < log_length(logs.rows[row]))
-      losses.push_back(base::text("S", row + 1, " deletes ", log_length(logs.rows[row]) - kept,
-                                  " from index ", kept + 1));
+    if (kept == log_length(logs.rows[row])) continue;
+    out.point(row, kept + 1, log_length(logs.rows[row]));
+    losses.push_back(
+        base::text("S", row + 1, " deletes ", log_length(logs.rows[row]) - kept, " from index ", kept + 1));
   }
   const unsigned longest = longest_row(logs, ~0U);
   const unsigned first_lost = shared_prefix(logs.rows[longest], logs.rows[leader]) + 1;
@@ -295,6 +308,7 @@ std::string deleted_entries_case(base::Prng& prng, CaseWriter out) {
     out.answer(std::to_string(count), count == wanted, count < wanted ? too_few : too_many);
   out.wrong(std::to_string(wanted - beyond), "even beyond");
   out.wrong("0", "Too few");
+  out.point(leader);
   out.lead(leader);
   return out.finish(logs, "Right. " + base::listed(losses) + ". Press Play to watch it.",
                     base::text(R"("question":"S)", leader + 1,

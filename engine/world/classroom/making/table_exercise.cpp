@@ -48,6 +48,11 @@ Json stated_answer(const std::string& says, bool right, const std::string& why) 
   return {{"says", says}, {"right", right}, {"why", as_feedback(why)}};
 }
 
+// Marks these entries, or only the server if there are none.
+std::string point_at(const std::string& server, std::size_t first, std::size_t last) {
+  return first == 0 || last < first ? server : base::text(server, '[', first, '-', last, ']');
+}
+
 // A question whose answers are the numbers from 0 to `most`.
 template <class Why>
 Json numeric_question(const std::string& question, std::size_t most, std::size_t right, const Why& why) {
@@ -127,6 +132,10 @@ base::Result<ExerciseDraft> draft_who_wins(const tables::Table& table, const sim
                        table == table.restarted() ? "" : ", without the crashed servers",
                        ". That is true of ", table.names(winners), "."))},
        {"solution", {{"answer", solution}}}}};
+  for (const std::size_t row : winners) {
+    const std::size_t last = table.rows[row].log.size();
+    draft.fields["point"].push_back(point_at(table.name(row), last, last));
+  }
   if (auto won = tables::repair(table, winners.front(), rules)) {
     draft.illustration = std::move(won->run);
     draft.watch = table.name(winners.front()) + " win";
@@ -169,6 +178,11 @@ base::Result<ExerciseDraft> draft_safe_through(const tables::Table& table) {
         {"A leader overwrites the entries that it lacks.",
          "Which servers can be elected, now or after another leader has truncated some logs?",
          "Which entries do all of those servers have?"}}});
+  draft.fields["indexes"] = true;
+  const std::vector<tables::Candidacy> candidates = tables::elections(table.restarted());
+  for (std::size_t row = 0; row < candidates.size(); ++row) {
+    if (candidates[row].wins) draft.fields["point"].push_back(point_at(table.name(row), 1, safe));
+  }
   const tables::UnsafeEntry* next = most_held(safe + 1);
   if (next == nullptr) return draft;
   if (auto lost = tables::run_that_loses(table, next->entry)) {
@@ -211,6 +225,7 @@ base::Result<ExerciseDraft> draft_repair(const tables::Table& table, std::size_t
                         " is not in the leader's log, so it is deleted.");
     };
     cases.push_back(numeric_question("How many of its entries does " + name + " keep?", length, kept, why));
+    cases.back()["point"].push_back(point_at(name, 1, kept));
   }
   if (cases.empty()) return base::Error{"This question needs a follower with at least one entry."};
   ExerciseDraft draft{"repair", cases.front(), std::move(found->run), "the repair"};
