@@ -54,8 +54,8 @@ float measure_rows(const Stage& stage, const Rect& rest, LogMatrix& matrix) {
   const float free = matrix.pitch - above - matrix.disk;
   // Presentation mode gives the cells all that the pointers can spare.
   const float gap = stage.is_in_hall() ? kMinUnderRow : kUnderRow;
-  const bool needs_pointers = stage.is_in_hall() && (stage.asks_for(StageDetail::CommitIndex) ||
-                                                     stage.asks_for(StageDetail::LastApplied));
+  const bool needs_pointers = stage.is_in_hall() && (stage.asks_for(lab::StageDetail::CommitIndex) ||
+                                                     stage.asks_for(lab::StageDetail::LastApplied));
   const float under =
       free >= (has_disks && !needs_pointers ? kTwoLineRow + 25 : gap + 20) * scale ? gap * scale : 0;
   const float air = stage.is_in_hall() ? 0 : (free - under) / 8;
