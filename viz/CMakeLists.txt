@@ -38,7 +38,7 @@ raftarium_module(
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/suggestions.cpp
     panels/bars/topbar.cpp panels/bars/transport.cpp
     panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp
-    panels/cards/sheet.cpp
+    panels/cards/card_body.cpp panels/cards/sheet.cpp panels/cards/task_card.cpp
     panels/cards/round.cpp panels/cards/step_bar.cpp panels/cards/puzzle.cpp panels/cards/welcome.cpp
     panels/compare/comparison.cpp panels/compare/side_by_side.cpp
     panels/dialogs/details.cpp

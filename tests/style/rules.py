@@ -74,8 +74,7 @@ WINGS = {
 # Folders that are divided by feature. Features may include each other. Only the listed files stand beside them.
 FEATURES = {
     "engine/world/classroom": (("answers", "open_board", "lessons", "exercises", "game", "quiz", "making",
-                                "submissions",
-                                "catalog"), ()),
+                                "submissions", "tasks", "catalog"), ()),
     "viz/app": (("document", "activities", "editors", "student"),
                 ("app", "appearance", "dispatcher", "host", "laboratory_panels", "notices", "pacer")),
 }

@@ -124,6 +124,7 @@ struct Card {
   std::optional<Puzzle> puzzle{};
   bool can_dare = false;       // there is a puzzle to share without its solution
   bool takes_prose = false;    // in its field, instead of an expression
+  std::string question{};      // the headline of an exercise: its question, or its present goal
   bool keeps_caption = false;  // even where a card usually takes its place
 };
 

@@ -53,7 +53,7 @@ void arrange_for_answer(const lab::AnswerRunSpec& run, std::size_t variant, Sele
 }
 
 void select_for_step(const lab::AnswerStep& step, Selection& selection) {
-  const raft::NodeId server = step.points.empty() ? step.server : step.points.front().server;
+  const raft::NodeId server = step.points.empty() ? step.until.server : step.points.front().server;
   if (selection.tab == Tab::Disk && server != raft::kNone) selection.member = server;
 }
 
@@ -65,7 +65,7 @@ void mark_answer_step(const lab::AnswerStep& step, Frame& frame) {
     mark.time_us = frame.time_us;
   }
   // A server may count copies and confirm a read in one step.
-  const std::optional<raft::Rule> rule = lab::rule_named(step.rule);
+  const std::optional<raft::Rule> rule = lab::rule_named(step.until.rule);
   if (rule && lab::section_of(*rule).first == raft::Rule::ReadAfterCommit &&
       mark.counted == Counted::Copies)
     mark.tally = {};

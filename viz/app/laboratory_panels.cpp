@@ -71,6 +71,7 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   const bool is_exercise = bench_.chrome().shows_exercise() && !selection.presenting;
   sight.fixed_card = guide.is_lesson() || is_exercise;
   sight.step_bar = sight.fixed_card && bench_.chrome().card && !ui.narrow() && !selection.presenting;
+  sight.exercise = sight.step_bar && is_exercise;
   sight.playback = !guide.is_lesson() || guide.is_taken_over || (!selection.presenting && !guide.is_calm());
   // A card at the foot of the stage takes the place of the caption.
   const bool has_card_below = bench_.chrome().card && !bench_.chrome().card->keeps_caption &&

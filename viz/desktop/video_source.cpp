@@ -25,7 +25,7 @@ std::size_t turning_point(const lab::Lesson& lesson) {
   std::size_t runs = 0;
   std::size_t asks = 0;
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-    if (!lesson.steps[i].goal) continue;
+    if (!lesson.steps[i].until.holds) continue;
     runs = i + 1;
     if (!lesson.steps[i].answers.empty()) asks = i + 1;
   }

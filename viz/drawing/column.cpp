@@ -44,18 +44,38 @@ Column::Entry Column::entry(std::string_view name, const Pen& pen, std::string_v
   return made;
 }
 
-ScrolledColumn::ScrolledColumn(Ui& kit, const char* name, const Rect& area, Vec2 margin)
+MoreSign::MoreSign(Ui& ui, const Rect& child, Rgb ground) : ui_(ui), ground_(ground) {
+  constexpr float kHeight = 26;
+  if (ImGui::GetScrollY() >= ImGui::GetScrollMaxY() - 1) return;
+  sign_ = {child.center().x - kTouchTarget / 2, child.bottom() - kHeight, kTouchTarget, kHeight};
+  const float reach = ui.narrow() ? kTouchTarget : kHeight;
+  ui.set_each_alone(false);
+  if (ui.item("card.more", {sign_.x, sign_.bottom() - reach, sign_.w, reach}).clicked)
+    ImGui::SetScrollY(ImGui::GetScrollY() + (child.h - kHeight) * 0.9F);
+  ui.listed().role = Listed::Role::None;  // the listing has the whole text anyway
+  ui.set_each_alone(true);
+}
+
+void MoreSign::draw() const {
+  if (sign_.empty()) return;
+  fill(ui_.list(), sign_, ink(ui_.theme().accent), sign_.h / 2);
+  draw_icon(ui_.list(), Icon::Chevron, sign_.center(), 9, ink(ground_));
+}
+
+ScrolledColumn::ScrolledColumn(Ui& kit, const char* name, const Rect& area, Vec2 margin, bool has_more_sign)
     : Column{kit, true, area.x + margin.x, area.w - 2 * margin.x - 4, margin.y}, area_(area) {
   ImGui::SetCursorScreenPos(im(area.min()));
   ImGui::BeginChild(name, {area.w, area.h}, ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
   origin_ = vec(ImGui::GetCursorScreenPos());
   y += origin_.y;
+  if (has_more_sign) more_.emplace(kit, area, theme.panel);
 }
 
 ScrolledColumn::~ScrolledColumn() {
   ImGui::SetCursorScreenPos(im(origin_));
   ImGui::Dummy({1, y + 8 - origin_.y});
   fade_scrolled(area_, theme.panel);
+  if (more_) more_->draw();
   ImGui::EndChild();
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 // Column: lays out the parts of a card from the top. The same code measures and draws, so the two cannot disagree.
 
+#include <optional>
 #include <string_view>
 
 #include "viz/drawing/layout.h"
@@ -44,9 +45,22 @@ struct Column {
               float after = 0);
 };
 
+// The button at the foot of a scrolled child window that has more below. Make it before the content, so that it gets
+// the pointer, and draw it afterwards.
+class MoreSign {
+ public:
+  MoreSign(Ui& ui, const Rect& child, Rgb ground);
+  void draw() const;
+
+ private:
+  Ui& ui_;
+  Rgb ground_;
+  Rect sign_;
+};
+
 // A column that scrolls within `area`, for as long as it exists.
 struct ScrolledColumn : Column {
-  ScrolledColumn(Ui& kit, const char* name, const Rect& area, Vec2 margin);
+  ScrolledColumn(Ui& kit, const char* name, const Rect& area, Vec2 margin, bool has_more_sign = false);
   ~ScrolledColumn();
   ScrolledColumn(const ScrolledColumn&) = delete;
   ScrolledColumn& operator=(const ScrolledColumn&) = delete;
@@ -54,6 +68,7 @@ struct ScrolledColumn : Column {
  private:
   Rect area_;
   Vec2 origin_;
+  std::optional<MoreSign> more_;
 };
 
 }  // namespace raftarium::viz

@@ -59,7 +59,7 @@ float timeline_height(const Sight& sight, float usual, Vec2 window) {
   return sight.timeline_height > 0 ? std::min(sight.timeline_height, window.y / 2) : usual;
 }
 
-// Of answers, lessons and exercises in a wide window.
+// Of answers and lessons in a wide window.
 float text_column(Vec2 window) { return std::floor(std::clamp(window.x * 0.29F, 330.0F, 460.0F)); }
 float sentence_height(Vec2 window) { return window.y < 720 ? 68 : 80; }
 
@@ -106,13 +106,25 @@ void place_side(Layout& out, Rect column, float card, const Sight& sight) {
   out.side = column;
 }
 
-// The text and the buttons of a lesson or an exercise, where an answer has them.
+// The text and the buttons of a lesson, where an answer has them.
 void place_player(Layout& out, Rect& rest, Vec2 window, float card, const Sight& sight) {
   place_side(out, rest.cut_right(side_width(window, sight)), sight.side() ? card : rest.h, sight);
   out.step_bar = rest.cut_bottom(kStepBar);
   if (sight.playback && rest.w >= kStepButtons + kPlayback)
     out.transport = out.step_bar.cut_right(kPlayback);
   if (sight.playback && out.transport.empty() && !sight.timeline) out.transport = rest.cut_bottom(kStepBar);
+}
+
+// The buttons, the transport and the timeline share one bar, so that the stage stays large.
+void place_exercise(Layout& out, Rect& rest, Vec2 window, float card, const Sight& sight) {
+  constexpr float kButtons = 372;
+  constexpr float kLeastHeight = 150;
+  Rect bar = rest.cut_bottom(kStepBar);
+  out.step_bar = bar.cut_left(sight.timeline ? kButtons : bar.w - kPlayback);
+  out.transport = bar.cut_left(kPlayback);
+  if (sight.timeline) out.timeline = bar;
+  out.card = rest.cut_bottom(std::floor(std::min(std::max(card, kLeastHeight), rest.h * 0.42F)));
+  if (sight.side()) place_side(out, rest.cut_right(side_width(window, sight)), 0, sight);
 }
 
 void place_time(Layout& out, Rect& rest, float height, const Sight& sight) {
@@ -125,9 +137,9 @@ Layout wide(Vec2 window, bool dock_high, float card, const Sight& sight) {
   window.y = std::max(window.y, kMinWideHeight);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(48);
-  if (sight.step_bar) place_player(out, rest, window, card, sight);
+  if (sight.step_bar) (sight.exercise ? place_exercise : place_player)(out, rest, window, card, sight);
   if (sight.settings) out.settings = rest.cut_top(kSettingsBar);
-  if (sight.timeline) place_time(out, rest, timeline_height(sight, kTimeline, window), sight);
+  if (sight.timeline && !sight.exercise) place_time(out, rest, timeline_height(sight, kTimeline, window), sight);
   const float beside = sight.card_below ? 0 : card;
   if (!sight.step_bar && (sight.side() || beside > 0))
     place_side(out, rest.cut_right(side_width(window, sight)), beside, sight);
@@ -463,6 +475,7 @@ float scale_to_fit(Vec2 window) {
 }
 
 float card_width(Vec2 window, const Sight& sight) {
+  if (sight.exercise) return window.x;
   if (sight.card_below && !sight.hall) return window.x - (sight.side() ? side_width(window, sight) : 0);
   if (!sight.hall || sight.compares || window.x < kNarrowBelow) return side_width(window, sight);
   return sight.dock && sight.dock_open ? std::floor(window.x * 0.55F) : window.x;
@@ -480,8 +493,9 @@ Layout compute_layout(Vec2 window, bool dock_high, float card, const Sight& sigh
     const bool gives_way = layout.narrow && sight.fixed_card && !layout.tabs.empty() &&
                            layout.dock.empty() && layout.stage.h < kLeastStage;
     if (sight.caption && !layout.stage.empty() && !gives_way)
-      layout.caption =
-          layout.stage.cut_bottom(sight.step_bar && height > 60 ? sentence_height(window) : height);
+      layout.caption = layout.stage.cut_bottom(sight.exercise                   ? std::min(height, 56.0F)
+                                               : sight.step_bar && height > 60 ? sentence_height(window)
+                                                                                : height);
     return layout;
   };
   if (sight.work != Sight::Work::None) return with_caption(working(window, dock_high, sight));

@@ -42,6 +42,7 @@ struct Sight {
   bool reading = false;   // an answer is open, or the Rules tab in a task, so a card must leave room for it
   bool answer = false;    // there is an Answer tab, so the side panel is wider; in a round, its sheet
   bool step_bar = false;  // the card is a column, and its buttons and the transport are under the stage
+  bool exercise = false;  // with a step bar: the card is under the stage and the side panel, as in a round
   bool suggestions = false;  // a row under the caption, unless a card or the dock needs its room
   bool by_hand = false;      // a phone that lacks room for that row gives it the place of the timeline
   bool side_tabs = true;     // false: the side panel has a heading of its own

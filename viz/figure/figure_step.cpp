@@ -13,8 +13,8 @@ std::string figure_step_query(const lab::AnswerRunSpec& spec, std::size_t varian
   std::string query =
       base::text("show=", spec.shows, spec.has_rows ? "&rows" : "", "&begin=", begin.time_us,
                  "&begin_event=", begin.event.value_or(0), "&end=", run.ends[step].time_us,
-                 "&end_event=", run.ends[step].event.value_or(0), "&rule=", marks.rule,
-                 "&server=", marks.server.value(), marks.shows_decision ? "&decision" : "",
+                 "&end_event=", run.ends[step].event.value_or(0), "&rule=", marks.until.rule,
+                 "&server=", marks.until.server.value(), marks.shows_decision ? "&decision" : "",
                  marks.shows_timer ? "&timer" : "", "&details=", spec.details.bits,
                  "&step_details=", marks.details.bits);
   const lab::HiddenParts& hidden = spec.variants[variant].hidden;
@@ -51,8 +51,8 @@ FigureStep read_figure_step(const std::string& query, std::size_t servers) {
                                               parts.has("no_votes")};
   step.marks.details.bits = number_in(parts.value("step_details")).value_or(0);
   step.marks.says = parts.value("say");
-  step.marks.rule = parts.value("rule");
-  step.marks.server = raft::NodeId(number("server", servers));
+  step.marks.until.rule = parts.value("rule");
+  step.marks.until.server = raft::NodeId(number("server", servers));
   step.marks.shows_decision = parts.has("decision");
   step.marks.shows_timer = parts.has("timer");
   for (std::size_t i = 0;; ++i) {

@@ -308,6 +308,7 @@ struct Frame {
   std::shared_ptr<const lab::ActionMarks> actions;  // past and future; may be null
   std::shared_ptr<const lab::MoveList> moves;       // the same as a list; null if those are
   lab::Records<lab::StoryLine> whole_story;         // past and future, if requested
+  std::vector<std::string> students_moves;  // so far, in an exercise that does not list the moves
   bool is_replay = false;                           // somebody else has made the moves
   bool lists_moves = false;                         // the screen offers the list of moves
   bool editable = false;                            // the user may change the actions

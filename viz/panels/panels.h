@@ -139,6 +139,10 @@ float card_height(const Card&, Ui&, bool narrow, float width, bool has_buttons =
 // `has_title`: false if the caption shows it.
 void draw_card(const Card&, CommandSink&, Ui&, const Rect& area, bool has_buttons = true,
                bool has_title = true);
+// The card of a round or an exercise. `has_buttons`: false if they are in a bar of their own.
+void draw_task_card(const DockRoom&, bool has_buttons);
+// The height that an exercise's card needs at the width of the room's area.
+float exercise_card_height(const DockRoom&, bool has_buttons);
 // The controls of an answer or a lesson. REQUIRES: there is a card.
 void draw_step_bar(const DockRoom&, const Layout&);
 // The pop-up with the course's table of contents.

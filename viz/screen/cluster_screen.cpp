@@ -157,9 +157,12 @@ void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
   if (!selection_.has_tab(selection_.side)) selection_.side = Tab::Story;
   follow_violations(shown);
   const Sight sight = arrange(panels, shown, ui);
+  const Rect of_card{0, 0, card_width(window, sight), 0};
   const float card =
-      chrome_.card ? card_height(*chrome_.card, ui, ui.narrow(), card_width(window, sight), !sight.step_bar)
-                   : 0;
+      !chrome_.card ? 0
+      : chrome_.shows_exercise()
+          ? exercise_card_height({shown, chrome_, selection_, commands_, ui, of_card}, !sight.step_bar)
+          : card_height(*chrome_.card, ui, ui.narrow(), of_card.w, !sight.step_bar);
   const Layout layout = compute_layout(window, selection_.dock.high, card, sight);
   selection_.dock.is_shown = layout.dock.h > 0;
   side_ = layout.side;

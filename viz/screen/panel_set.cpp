@@ -102,11 +102,16 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
   if (is_round) draw_round({frame, chrome, selection, commands, ui, layout.card}, layout);
   if (layout.card.h > 0 && !is_round) {
     ui.begin_area(Area::Card);
-    ui.region("panel.card", layout.card);
-    chrome.card->shape == Card::Shape::Step
-        ? draw_step_sentence({frame, chrome, selection, commands, ui, layout.card})
-        : draw_card(*chrome.card, commands, ui, layout.card, !sight.step_bar,
-                    layout.caption.empty() || chrome.card->line.empty());
+    const DockRoom of_card{frame, chrome, selection, commands, ui, layout.card};
+    if (chrome.shows_exercise()) {
+      draw_task_card(of_card, !sight.step_bar);
+    } else {
+      ui.region("panel.card", layout.card);
+      chrome.card->shape == Card::Shape::Step
+          ? draw_step_sentence(of_card)
+          : draw_card(*chrome.card, commands, ui, layout.card, !sight.step_bar,
+                      layout.caption.empty() || chrome.card->line.empty());
+    }
   }
   if (sight.step_bar && chrome.card && !is_round) {
     ui.begin_area(Area::Card);

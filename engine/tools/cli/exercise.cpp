@@ -62,7 +62,7 @@ base::Status check_winner(const classroom::Exercise& exercise) {
   if (stated.json.empty()) return {};
   auto plan = plan_of_given({.text = stated.json, .scenario = exercise.scenario});
   if (!plan) return plan.error();
-  for (const classroom::Answer& answer : exercise.answers) {
+  for (const lab::TaskChoice& answer : exercise.answers) {
     if (answer.row > plan->rows.size())
       return base::Error{base::text("\"", answer.says, "\": expected a row from 1 to ", plan->rows.size(),
                                     ", got ", answer.row)};

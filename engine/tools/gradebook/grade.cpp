@@ -27,9 +27,9 @@ std::vector<std::string> first_mistakes(const classroom::Exercise& exercise, con
                                         const std::string& student,
                                         const classroom::SubmittedWork& submitted) {
   std::vector<std::string> mistakes;
-  const auto note = [&](std::vector<classroom::Answer> classroom::Exercise::* answers,
+  const auto note = [&](std::vector<lab::TaskChoice> classroom::Exercise::* answers,
                         const std::string& first) {
-    for (const classroom::Answer& answer : own.*answers) {
+    for (const lab::TaskChoice& answer : own.*answers) {
       if (answer.says != first || classroom::is_right(own, answer)) continue;
       const classroom::Exercise plain =
           classroom::case_of(exercise, classroom::case_for(exercise, student)).value();

@@ -36,6 +36,7 @@ raftarium_module(
     open_board/puzzle_check.cpp open_board/puzzle_words.cpp
     quiz/questions.cpp quiz/questions_clients.cpp quiz/questions_elections.cpp quiz/questions_logs.cpp quiz/trial.cpp
     submissions/assigned_rounds.cpp submissions/submission.cpp submissions/task_set.cpp
+    tasks/challenge.cpp tasks/interpreter.cpp
   HEADERS
     answers/answer_check.h answers/answer_moves.h answers/answer_position.h answers/answer_run.h answers/answers.h
     answers/chapter.h answers/handbook.h answers/played_answer.h answers/stage_details.h
@@ -44,11 +45,12 @@ raftarium_module(
     exercises/exercise.h exercises/fairness.h exercises/generated_case.h exercises/repair.h exercises/start.h
     making/drafts.h making/move_search.h making/proofs.h making/table_exercise.h
     game/game.h game/level.h game/mistakes.h game/shortcuts.h game/decision_point.h
-    lessons/goals.h lessons/lesson.h lessons/lesson_check.h lessons/lesson_fields.h
+    lessons/lesson.h lessons/lesson_check.h lessons/lesson_fields.h
     open_board/aftermath.h open_board/board.h open_board/moves.h open_board/outlook.h open_board/puzzle.h
     open_board/puzzle_words.h
     quiz/questions.h quiz/trial.h
     submissions/assigned_rounds.h submissions/submission.h submissions/task_set.h
+    tasks/challenge.h tasks/interpreter.h tasks/step.h
   DEPENDS tables lab sim member raft kv base exercises former_exercises former_lessons former_scenarios scenarios
     chapters lessons json md4c
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])

@@ -171,7 +171,7 @@ TEST_CASE("The answer whose row wins the experiment is right, in any order of th
   for (int student = 0; student < 12; ++student) {
     const Exercise own = exercise_for(exercise, std::to_string(student));
     winners.insert(own.experiment.winner);
-    for (const Answer& answer : own.answers)
+    for (const lab::TaskChoice& answer : own.answers)
       EXPECT(judge(own, {answer.says, std::nullopt}).solved == (answer.row == own.experiment.winner));
   }
   EXPECT(winners.size() == 3);

@@ -85,7 +85,7 @@ TEST_CASE("The engine elects exactly the servers that the generated answer names
     lab::Scenario election = own.scenario;
     election.actions.resize(1);
     EXPECT(holds_at_end(election, "leaders == 0"));
-    for (const Answer& answer : own.answers) {
+    for (const lab::TaskChoice& answer : own.answers) {
       election.actions.front().command.node = raft::NodeId(answer.place + 1);
       EXPECT(holds_at_end(election, answer.says + ".role == leader") == is_right(own, answer));
     }

@@ -2,6 +2,7 @@
 
 #include "classroom/lessons/lesson_check.h"
 
+#include "classroom/tasks/interpreter.h"
 #include "support/test.h"
 
 using namespace raftarium;  // NOLINT(google-build-using-namespace)
@@ -13,7 +14,7 @@ TEST_SUITE("a lesson is checked") {
         "cluster": {"members": 15, "tick": "1ms"}})")
             .value());
     lab::LessonStep step;
-    step.goal = lab::Predicate::parse("leaders == 3").value();
+    step.until.holds = lab::Predicate::parse("leaders == 3").value();
     classroom::EventBudget budget(10'000);
     EXPECT_FALSE(classroom::run_step(timeline, step, budget).finish().reached);
     EXPECT((budget.is_spent() && timeline.world().steps() < 10'000));

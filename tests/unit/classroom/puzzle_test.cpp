@@ -144,8 +144,8 @@ TEST_SUITE("the reader's turn") {
                 INFO(line);
                 const Attack attack = play_attack(*round, moves).value();
                 EXPECT(attack.wins == wins);
-                EXPECT(puzzle.goal->reached.holds(attack.run.at_step(attack.run.ends.size() - 1).world()) ==
-                       wins);
+                EXPECT(puzzle.goals.front().reached.holds(
+                           attack.run.at_step(attack.run.ends.size() - 1).world()) == wins);
                 const auto is_given = [&](const lab::Advice& one) { return one.says == attack.failure; };
                 EXPECT(std::ranges::any_of(puzzle.advice, is_given) == !wins);
                 for (const lab::AnswerStep& step : attack.variant.steps) {
@@ -428,7 +428,7 @@ TEST_SUITE("the reader's turn") {
   TEST_CASE("a repair that only evades the goal's wording is reported") {
     lab::Answer round = *find_answer("invent-votes").answer;
     lab::Puzzle puzzle = *round.run->puzzle;
-    puzzle.goal->reached = *lab::Predicate::parse("leaders == 2 and S3.vote == S5", 5);
+    puzzle.goals.front().reached = *lab::Predicate::parse("leaders == 2 and S3.vote == S5", 5);
     round.run->puzzle = std::make_shared<const lab::Puzzle>(std::move(puzzle));
     for (lab::AnswerVariant& option : round.run->variants) {
       if (!option.adds.empty()) option.changes = "may_vote=votedFor == none";

@@ -204,7 +204,7 @@ TEST_CASE("The summary counts a wrong first answer under one name, whatever the 
   for (int i = 0; files.size() < 4; ++i) {
     const std::string id = "student" + std::to_string(i);
     const Exercise own = exercise_for(exercise, id);
-    for (const Answer& answer : own.answers) {
+    for (const lab::TaskChoice& answer : own.answers) {
       if (answer.place == 1 && !is_right(own, answer)) files.push_back(longest_log_of(id, id, answer.says));
     }
   }

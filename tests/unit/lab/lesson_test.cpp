@@ -53,8 +53,8 @@ TEST_CASE("a lesson has its text, its steps and their actions") {
   EXPECT(look.text[2].item);
   EXPECT(look.opens == "first_steps");
   EXPECT(look.button == "Let time run");
-  REQUIRE(look.goal);
-  EXPECT(look.goal->text() == "leaders == 1");
+  REQUIRE(look.until.holds);
+  EXPECT(look.until.holds->text() == "leaders == 1");
   EXPECT(look.shows == std::vector<std::string>{"logs"});
   REQUIRE(lesson->steps[1].acts.size() == 1);
   EXPECT(lesson->steps[1].acts[0].kind == sim::Command::Kind::Crash);

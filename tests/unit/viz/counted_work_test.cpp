@@ -71,8 +71,8 @@ TEST_SUITE("counted work") {
     Screen screen({1280, 800}, device.host());
     device.open(screen, "?exercise=fastest_failover&set=fastest_failover&count=first", "ada");
     EXPECT(card_has(screen, "only your first answer counts"));
-    const auto wrong = std::ranges::find_if(
-        own.answers, [&](const classroom::Answer& one) { return !is_right(own, one); });
+    const auto wrong =
+        std::ranges::find_if(own.answers, [&](const lab::TaskChoice& one) { return !is_right(own, one); });
     screen.use(wrong->says);
     screen.use(own.samples.front().answer);
     EXPECT(card_has(screen, "earns no point"));

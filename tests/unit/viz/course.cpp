@@ -35,7 +35,7 @@ bool is_step_of(const Screen& student, const lab::Lesson& lesson) {
   const auto card = nlohmann::json::parse(student.view("card"));
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     const std::string progress = std::to_string(i + 1) + " of " + std::to_string(lesson.steps.size());
-    const std::vector<lab::LessonStep::Stop>& stops = lesson.steps[i].stops;
+    const std::vector<lab::TaskStop>& stops = lesson.steps[i].stops;
     const bool is_titled =
         card["title"] == lesson.steps[i].title ||
         std::ranges::any_of(stops, [&](const auto& stop) { return card["title"] == stop.title; });

@@ -96,7 +96,7 @@ TEST_SUITE("exercises on the screen") {
         const classroom::Exercise own = classroom::exercise_for(exercise, "ada@example.org", round);
         const classroom::Sample right = own.samples.front();
         if (exercise.several) {
-          for (const classroom::Answer& one : own.answers) {
+          for (const lab::TaskChoice& one : own.answers) {
             if (one.right == true) ada.answer(one.says);
           }
           ada.click("card.next");

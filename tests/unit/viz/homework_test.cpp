@@ -343,7 +343,7 @@ TEST_SUITE("homework") {
 
   TEST_CASE("an exercise offers only the actions that it allows") {
     Asker student("?exercise=returning_server");
-    const std::vector<classroom::Allowance> allowed = classroom::find_exercise("returning_server")->allowed;
+    const std::vector<lab::Allowance> allowed = classroom::find_exercise("returning_server")->allowed;
     const auto allows = [&](sim::Command::Kind kind) {
       return std::ranges::any_of(allowed, [&](const auto& one) { return one.kind == kind; });
     };

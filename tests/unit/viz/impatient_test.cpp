@@ -9,6 +9,7 @@
 #include "base/prng.h"
 #include "classroom/catalog/library.h"
 #include "classroom/lessons/lesson_check.h"
+#include "classroom/tasks/interpreter.h"
 #include "course.h"
 #include "support/seeds.h"
 #include "support/test.h"
@@ -132,7 +133,7 @@ std::size_t expect_card_tells_picture(Screen& student, const lab::Lesson& lesson
     if (!runs) EXPECT(frame.time_us == course[at].begins_us);
   } else if (card["title"] != lesson.steps[at].title) {
     // A stop's card appears at its moment, and stays until the next one.
-    const std::vector<lab::LessonStep::Stop>& stops = lesson.steps[at].stops;
+    const std::vector<lab::TaskStop>& stops = lesson.steps[at].stops;
     const auto stop =
         std::ranges::find_if(stops, [&](const auto& one) { return card["title"] == one.title; });
     REQUIRE(stop != stops.end());

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "classroom/lessons/lesson_check.h"
+#include "classroom/tasks/interpreter.h"
 #include "course.h"
 #include "embedded/lessons.h"
 #include "lab/telling/glossary.h"
@@ -129,7 +130,7 @@ TEST_SUITE("lessons") {
         REQUIRE(classroom::run_step(*timeline, step, budget).finish().reached);
         for (const auto& answer : step.answers) {
           const bool praised = answer.why.starts_with("Right.");
-          EXPECT_MESSAGE(praised == answer.holds.holds(timeline->world()), lesson.name, ": ", answer.says);
+          EXPECT_MESSAGE(praised == answer.holds->holds(timeline->world()), lesson.name, ": ", answer.says);
         }
       }
     }
@@ -257,7 +258,7 @@ TEST_SUITE("lessons") {
         for (const sim::Command& command : step.acts)
           REQUIRE((timeline->act(command).ok() && (!b || b->act(command).ok())));
         lab::LessonStep until = step;
-        if (is_it) until.goal = step.stops.at(claim.stop - 1).when;
+        if (is_it) until.until.holds = step.stops.at(claim.stop - 1).when;
         classroom::EventBudget budget;
         REQUIRE(classroom::run_step(*timeline, until, budget).finish().reached);
       }

@@ -48,7 +48,8 @@ TEST_SUITE("questions about logs") {
     Screen student;
     REQUIRE(student.app().open_exercise("safe_entries").ok());
     student.draw(3);
-    EXPECT((student.app().workbench().selection().stage.rows && student.region("stage").h > 550));
+    const Rect stage = student.region("stage");
+    EXPECT((student.app().workbench().selection().stage.rows && stage.w * stage.h > 0.6F * 1280 * 800));
     EXPECT(student.region("card.choice.4").y == student.region("card.choice.0").y);
     EXPECT(student.region("card.choice.9").y == student.region("card.choice.5").y);
     EXPECT_FALSE(student.has("panel.story"));

@@ -198,9 +198,7 @@ TEST_SUITE("cards") {
     Screen phone(kLandscape);
     REQUIRE(phone.app().open_exercise("cut_too_much").ok());
     phone.draw(3);
-    REQUIRE(phone.has("card.more"));
-    REQUIRE(phone.has("card.choice.1"));
-    phone.click_at(phone.region("card.choice.1").min() + Vec2{60, 16});  // its upper part is in sight
+    phone.click("card.choice.1");
     phone.play_on();
     phone.draw(60);
     EXPECT(height_of(phone, "card.verdict") >= 18);

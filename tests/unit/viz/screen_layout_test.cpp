@@ -272,16 +272,14 @@ TEST_SUITE("layout") {
     EXPECT_FALSE(is_dimmed());
   }
 
-  TEST_CASE(
-      "the tour, answers, lessons and exercises have the stage, the text and the blue button in one place") {
+  TEST_CASE("the tour, answers and lessons have the stage, the text and the blue button in one place") {
     for (const Vec2 size : {Vec2{960, 600}, {1280, 800}, {1366, 650}}) {
       Screen reader(size);
       open_address(reader, "?answer=term");
       const Rect stage = reader.region("stage");
       const Rect text = reader.region("panel.answer");
       const Vec2 button = reader.region("card.next").min();
-      for (const std::string address :
-           {"?lesson=first_steps", "?lesson=split_brain", "?exercise=split_vote"}) {
+      for (const std::string address : {"?lesson=first_steps", "?lesson=split_brain"}) {
         CAPTURE(size.x);
         CAPTURE(address);
         open_address(reader, address);
@@ -296,6 +294,25 @@ TEST_SUITE("layout") {
         EXPECT(reader.region("panel.top_bar").contains(reader.region("card.leave").center()));
         EXPECT_FALSE(reader.has("view.watch"));
       }
+    }
+  }
+
+  TEST_CASE(
+      "an exercise has its card under the stage like a round, and its blue button where an answer has it") {
+    for (const Vec2 size : {Vec2{960, 600}, {1280, 800}, {1366, 650}}) {
+      CAPTURE(size.x);
+      Screen reader(size);
+      open_address(reader, "?answer=term");
+      const Vec2 corner = reader.region("stage").min();
+      const Vec2 button = reader.region("card.next").min();
+      open_address(reader, "?exercise=split_vote");
+      EXPECT(reader.region("stage").min() == corner);
+      EXPECT(reader.region("panel.caption").y == reader.region("stage").bottom());
+      EXPECT(reader.region("panel.card").y == reader.region("panel.caption").bottom());
+      EXPECT(reader.region("card.next").min() == button);
+      EXPECT(blue_buttons(reader) == "card.next");
+      EXPECT(reader.region("panel.top_bar").contains(reader.region("card.leave").center()));
+      EXPECT_FALSE(reader.has("view.watch"));
     }
   }
 

@@ -153,7 +153,7 @@ TEST_SUITE("Invent Raft on the screen") {
           make_move(student, move);
           EXPECT_FALSE(watch_consequences(student).empty());
         }
-        EXPECT(student.card().title == "You broke it. " + puzzle.goal->says);
+        EXPECT(student.card().title == "You broke it. " + puzzle.goals.front().says);
         EXPECT(student.has("promise.broken") == (puzzle.promise != 0));
         EXPECT(student.region(base::text("card.choice.", student.card().choices.size() - 1)).bottom() <=
                student.region("panel.card").bottom());

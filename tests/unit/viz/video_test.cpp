@@ -52,8 +52,8 @@ TEST_SUITE("film") {
 
   TEST_CASE("a step of an answer reaches its figure with every field") {
     lab::AnswerStep step;
-    step.server = raft::NodeId(3);
-    step.rule = "append_consistency";
+    step.until.server = raft::NodeId(3);
+    step.until.rule = "append_consistency";
     step.shows_timer = true;
     step.details.add(lab::StageDetail::NextIndex);
     step.points = {{raft::NodeId(2), raft::Index(4), raft::Index(6)}, {raft::NodeId(5), {}, {}, true}};
@@ -71,8 +71,8 @@ TEST_SUITE("film") {
     EXPECT(read.look.has_rows);
     EXPECT(read.look.shows == "disk");
     EXPECT(read.look.details.bits == spec.details.bits);
-    EXPECT(read.marks.server == step.server);
-    EXPECT(read.marks.rule == step.rule);
+    EXPECT(read.marks.until.server == step.until.server);
+    EXPECT(read.marks.until.rule == step.until.rule);
     EXPECT(read.marks.says == "Why");
     EXPECT(read.marks.shows_decision);
     EXPECT(read.marks.shows_timer);

@@ -145,7 +145,7 @@ void AnswerRunner::go_to_deciding_step(const AnswerCard& card, bool restores_rul
   bench_.loader().then([this, rule = card.answer->rule] {
     const std::vector<lab::AnswerStep>& steps = bench_.selection().answer->variant().steps;
     const auto decides = [&](const lab::AnswerStep& step) {
-      return step.server != raft::kNone && step.rule == rule;
+      return step.until.server != raft::kNone && step.until.rule == rule;
     };
     const auto found = std::ranges::find_if(steps, decides);
     if (found != steps.end() && !decides(steps[bench_.activity().step()]))

@@ -23,11 +23,8 @@ std::uint64_t allowed_acts_of(const classroom::Exercise& exercise) {
   if (exercise.goals.empty() && exercise.kind() != Kind::FindBug && exercise.kind() != Kind::Repair)
     return 0;
   std::uint64_t acts = 0;
-  for (const auto& allowance : exercise.allowed)
-    acts |= std::uint64_t{1} << static_cast<unsigned>(allowance.kind);
-  for (unsigned bit = 0; exercise.allowed.empty() && bit < 64; ++bit) {
-    const auto kind = static_cast<sim::Command::Kind>(bit);
-    if (!sim::is_operation(kind) && kind != sim::Command::Kind::Decide) acts |= std::uint64_t{1} << bit;
+  for (unsigned bit = 0; bit < sim::kCommandKinds; ++bit) {
+    if (exercise.limit_of(static_cast<sim::Command::Kind>(bit)) > 0) acts |= std::uint64_t{1} << bit;
   }
   return acts;
 }
@@ -35,14 +32,19 @@ std::uint64_t allowed_acts_of(const classroom::Exercise& exercise) {
 // Whether the stage's rows can show these logs whole. Only the table has room for long ones, and a look for gaps.
 bool fit_into_rows(const classroom::Exercise& exercise) {
   constexpr std::size_t kMaxEntries = 12;
-  const std::vector<std::vector<raft::Term>>& logs = exercise.scenario.cluster.logs;
-  return !exercise.scenario.start && exercise.table.empty() && !logs.empty() && logs.size() <= 7 &&
+  std::vector<std::vector<raft::Term>> logs = exercise.scenario.cluster.logs;
+  if (!exercise.table.empty()) logs.clear();
+  for (const classroom::ShownLog& row : exercise.table) {
+    if (!row.terms || std::ranges::contains(*row.terms, raft::Term())) return false;
+    logs.push_back(*row.terms);
+  }
+  return !exercise.scenario.start && !logs.empty() && logs.size() <= 7 &&
          std::ranges::all_of(logs, [](const auto& log) { return log.size() <= kMaxEntries; });
 }
 
 bool has_servers_to_tick(const classroom::Exercise& exercise) {
   const sim::WorldConfig& cluster = exercise.scenario.cluster;
-  return exercise.several && std::ranges::all_of(exercise.answers, [&](const classroom::Answer& answer) {
+  return exercise.several && std::ranges::all_of(exercise.answers, [&](const lab::TaskChoice& answer) {
            return cluster.names.find(answer.says, cluster.members).has_value();
          });
 }
@@ -262,7 +264,7 @@ void ExerciseActivity::follow() {
   if (selection.chosen && selection.member != raft::kNone)
     clicked = timeline().world().name(selection.member);
   if (own().indexes) clicked = selection.entry ? base::text(*selection.entry) : "";
-  const auto found = std::ranges::find(own().answers, clicked, &classroom::Answer::says);
+  const auto found = std::ranges::find(own().answers, clicked, &lab::TaskChoice::says);
   std::optional<std::size_t> answer;
   if (found != own().answers.end()) answer = static_cast<std::size_t>(found - own().answers.begin());
   if (!own().several) {
@@ -287,6 +289,14 @@ void ExerciseActivity::trim(Frame& frame) const {
   if (progress_.is_quiet()) progress_.keep_quiet(frame);
   if (progress_.is_settled() && !own().points.empty() && frame.time_us == 0)
     mark_points(own().points, frame);
+  frame.students_moves.clear();
+  if (frame.moves != nullptr && !own().is_by_hand()) {
+    const lab::MoveList& list = *frame.moves;
+    for (const lab::MoveList::Move& move : list.moves) {
+      if (move.first < list.made_by(frame.event) && list.action(move.first).is_recorded)
+        frame.students_moves.push_back(list.label_of(move));
+    }
+  }
   frame.scenario_title = invitation();
   frame.scenario_description.clear();
 }

@@ -39,9 +39,9 @@ void add_rule(const lab::ChangeableRule& rule, std::string_view expression, bool
                         {std::string(" ") + rule.lead_in + " "},
                         {std::string(expression), Face::Code}}});
   if (is_repaired) return;
+  card.text.push_back({{{"Operators: "}, {"and or not == != < <= > >= + - * /", Face::Code}}});
   for (const lab::Variable& variable : rule.variables)
     card.text.push_back({{{variable.name, Face::Code}, {std::string(": ") + variable.meaning}}, true});
-  card.text.push_back({{{"Operators: "}, {"and or not == != < <= > >= + - * /", Face::Code}}});
   card.field = "Your expression";
 }
 
@@ -75,10 +75,9 @@ void Exercising::add_claim(Card& card) const {
   using Mark = Card::Choice::Mark;
   if (!solved()) card.button.clear();  // each move is judged
   // A list of goals would look like further answers.
-  if (card.goals.size() == 1)
-    card.text.insert(card.text.begin() + 1,
-                     lab::paragraph("Goal: " + std::exchange(card.goals, {}).front().says + '.',
-                                    lab::Phrase::Face::Strong));
+  for (const Card::Goal& goal : std::exchange(card.goals, {}))
+    card.text.insert(std::ranges::find_if(card.text, &lab::Paragraph::item),
+                     lab::paragraph((goal.reached ? "Reached: " : "Goal: ") + goal.says + '.'));
   if (solved() && own_reason_.empty()) return;
   const Mark judged = solved() ? Mark::Right : Mark::Wrong;
   card.choices = {{!own_reason_.empty() ? judged
@@ -89,12 +88,27 @@ void Exercising::add_claim(Card& card) const {
   if (card.takes_prose) card.field = "Why not? Your teacher will read this.";
 }
 
+std::string Exercising::question() const {
+  constexpr std::size_t kLongestHeadline = 140;  // bytes
+  if (shows_reasons()) return own_.second_question;
+  if (shows_answers()) return own_.question;
+  if (repairs()) return "What should the rule be?";
+  if (own_.is_by_hand()) return own_.task.size() <= kLongestHeadline ? own_.task : own_.title;
+  const std::size_t present = std::min(reached_, own_.goals.size() - 1);
+  const std::string& says = own_.goals[present].says;
+  return base::text("Goal",
+                    own_.goals.size() > 1 ? base::text(' ', present + 1, " of ", own_.goals.size()) : "",
+                    ": ", says, says.ends_with('.') ? "" : ".");
+}
+
 Card Exercising::card() const {
   Card card;
   card.shape = Card::Shape::Task;
   card.title = own_.title;
-  card.text.push_back(lab::paragraph(
-      own_.task + enough(own_.is_by_hand() ? 0 : own_.par)));  // that would tell that it can be done
+  card.question = question();
+  // In an exercise by hand, the par would tell that it can be done.
+  if (card.question != own_.task)
+    card.text.push_back(lab::paragraph(own_.task + enough(own_.is_by_hand() ? 0 : own_.par)));
   if (repairs()) {
     const lab::ChangeableRule& rule = classroom::rule_to_repair(own_);
     const std::string_view broken = lab::expression_in_force(rule, own_.scenario.cluster);
@@ -104,14 +118,11 @@ Card Exercising::card() const {
     card.text.push_back(lab::paragraph(own_.hints[i]));
     card.text.back().item = true;
   }
-  const std::vector<classroom::Answer>& answers = shows_reasons() ? own_.reasons : own_.answers;
+  const std::vector<lab::TaskChoice>& answers = shows_reasons() ? own_.reasons : own_.answers;
   const std::optional<std::size_t> chosen = shows_reasons() ? reason_ : chosen_;
   if (shows_reasons())
     card.text.push_back(
         lab::paragraph(own_.question + " Your answer: " + own_.answers[*chosen_].says + "."));
-  if (shows_answers() && (shows_reasons() || own_.question != own_.title))
-    card.text.push_back(
-        lab::paragraph(shows_reasons() ? own_.second_question : own_.question, lab::Phrase::Face::Strong));
   card.still = waits_for_answer();
   if (!own_.experiment.json.empty()) card.measure = text::kRunExperiment;
   card.grid = own_.states_answers();
@@ -169,7 +180,7 @@ void Exercising::choose(std::size_t answer, const lab::Timeline& timeline) {
     return judgement_.reset();
   }
   const bool is_reason = shows_reasons();
-  const std::vector<classroom::Answer>& answers = is_reason ? own_.reasons : own_.answers;
+  const std::vector<lab::TaskChoice>& answers = is_reason ? own_.reasons : own_.answers;
   if (answer >= answers.size() || !shows_answers() || is_settled()) return;
   if (own_.several) {
     ticked_ ^= classroom::AnswerSet{1} << answers[answer].place;

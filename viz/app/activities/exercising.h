@@ -80,6 +80,7 @@ class Exercising {
   }
   void submit(const lab::Timeline& timeline, std::uint32_t attempts);
 
+  std::string question() const;
   void add_streak(Card& card) const;
   void add_claim(Card& card) const;
 

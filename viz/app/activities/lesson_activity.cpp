@@ -25,7 +25,8 @@ int state_of(std::string_view part, const std::vector<lab::LessonStep>& steps, s
 }
 
 bool only_tells(const lab::LessonStep& step) {
-  return !step.by_hand && step.answers.empty() && step.acts.empty() && !step.goal && step.compares.empty();
+  return !step.by_hand && step.answers.empty() && step.acts.empty() && !step.until.holds &&
+         step.compares.empty();
 }
 
 bool needs_laboratory(const lab::LessonStep& step) {
@@ -53,12 +54,10 @@ bool serves(const sim::Command& command, const sim::Command& asked) {
 
 }  // namespace
 
-bool opens_cluster(const lab::LessonStep& step) { return step.scenario || !step.opens.empty(); }
-
 void LessonActivity::begin() {
   bench().selection().stage.rows = false;  // its cards describe the ring
   bench().playback().set_speed(kAutoSpeed);
-  if (opens_cluster(now())) {
+  if (now().opens_scenario()) {
     open_cluster();
   } else if (bench().has_cluster()) {
     own_ = timeline().recording(false);
@@ -72,32 +71,29 @@ void LessonActivity::end() {
   navigator().lesson_left(is_at_last_step());
 }
 
-void LessonActivity::open_cluster() {
+lab::Timeline* LessonActivity::second() {
+  return bench().runs() != nullptr ? &bench().runs()->change_other() : nullptr;
+}
+
+void LessonActivity::open(const lab::TaskStep& step, lab::Scenario scenario) {
   const Tab side = bench().selection().side;
-  if (now().scenario) {
-    bench().load(lesson_.name, *now().scenario);
-  } else if (!now().opens.empty()) {
-    auto scenario = classroom::scenario_of(now());
-    if (!scenario.ok()) return bench().say(scenario.error().message, true);
-    bench().load(now().opens, std::move(scenario).value());
-  }
+  bench().load(step.scenario ? lesson_.name : step.opens, std::move(scenario));
   if (follows_decisions(side)) bench().selection().side = side;
+}
+
+void LessonActivity::open_second(lab::Scenario scenario) {
+  const std::string name = name_of_revision(timeline(), scenario);
+  bench().begin_comparison({timeline(), std::move(scenario), name});
+  arrange_screen();
+  if (skips_to_) show_skipping();
 }
 
 const lab::LessonStep* LessonActivity::comparing_step() const {
   for (std::size_t i = at_ + 1; i-- > 0;) {
     if (!lesson_.steps[i].compares.empty()) return &lesson_.steps[i];
-    if (opens_cluster(lesson_.steps[i])) break;
+    if (lesson_.steps[i].opens_scenario()) break;
   }
   return nullptr;
-}
-
-void LessonActivity::begin_comparison() {
-  auto scenario = classroom::compared_scenario(timeline(), now());
-  if (!scenario) return bench().say(scenario.error().message, true);
-  const std::string name = name_of_revision(timeline(), *scenario);
-  bench().begin_comparison({timeline(), std::move(*scenario), name});
-  arrange_screen();
 }
 
 void LessonActivity::skip_to(std::size_t step) {
@@ -110,8 +106,8 @@ void LessonActivity::skip_to(std::size_t step) {
 // done since would happen again by itself.
 lab::Resumable<> LessonActivity::play_steps_before(std::size_t step) {
   at_ = step;
-  while (at_ > 0 && !opens_cluster(now())) --at_;
-  if (own_ && !opens_cluster(now())) {
+  while (at_ > 0 && !now().opens_scenario()) --at_;
+  if (own_ && !now().opens_scenario()) {
     bench().load(std::string(bench().chrome().scenario), *own_);
     bench().seek(0);  // ends the slow way to the end of the recording
     show_skipping();
@@ -272,7 +268,7 @@ void LessonActivity::show_step() {
 
 // The step's title would describe an earlier moment, so a stop has its own.
 void LessonActivity::show_stop(Card& card) const {
-  const lab::LessonStep::Stop& stop = now().stops[stops_ - 1];
+  const lab::TaskStop& stop = now().stops[stops_ - 1];
   card.title = stop.title;
   if (stop.title.empty()) card.title = kept("At " + text::seconds(run_.stops[stops_ - 1].time_us) + " s");
   card.text.push_back(lab::paragraph(stop.says));
@@ -281,7 +277,7 @@ void LessonActivity::show_stop(Card& card) const {
 // Marks the chosen answer. The right one and the reason follow when the goal is reached.
 void LessonActivity::show_answers(Card& card) const {
   using Mark = Card::Choice::Mark;
-  const std::vector<lab::LessonStep::Answer>& answers = now().answers;
+  const std::vector<lab::TaskChoice>& answers = now().answers;
   if (!now().question.empty())
     card.text.push_back(lab::paragraph(now().question, lab::Phrase::Face::Strong));
   for (std::size_t i = 0; i < answers.size(); ++i) {
@@ -299,17 +295,9 @@ void LessonActivity::show_answers(Card& card) const {
 }
 
 lab::Resumable<> LessonActivity::do_acts() {
-  if (!now().compares.empty()) begin_comparison();
   if (skips_to_) show_skipping();
-  SideBySide* runs = bench().runs();
-  if (runs != nullptr) {
-    co_await runs->change_other().run_until_in_parts(timeline().now_us() - 1);
-    runs->keep_up(timeline());
-  }
-  for (const sim::Command& command : now().acts) {
-    if (const base::Status done = timeline().act(command); !done) bench().say(done.error().message, true);
-    if (runs != nullptr) bench().notices().report(runs->change_other().act(command));
-  }
+  const base::Status done = co_await classroom::begin_step(*this, now());
+  bench().notices().report(done);
 }
 
 // Finds the times of the stops and of the goal in a copy of the cluster. Returns false if the goal does not come.
@@ -357,7 +345,7 @@ void LessonActivity::end_step() {
   if (judges) {
     right_ = step.answers.size();
     for (std::size_t i = step.answers.size(); i-- > 0;) {
-      if (step.answers[i].holds.holds(timeline().world())) right_ = i;
+      if (classroom::is_right(step.answers[i], {&timeline().world()})) right_ = i;
     }
   }
   if (is_at_last_step()) return enter(Phase::Over);
@@ -505,7 +493,7 @@ void LessonActivity::keep(lab::KeptSession& session) const {
 
 // Begins the step again: its hints and the chosen answer are not stored. The user's own branches stay, as a detour.
 void LessonActivity::restore(const lab::KeptSession& session) {
-  if (!opens_cluster(lesson_.steps.front())) {
+  if (!lesson_.steps.front().opens_scenario()) {
     const std::uint64_t here = timeline().event_count();
     timeline().seek_event(own_event_ = session.lesson.begins.front().event);
     own_ = timeline().recording(false);

@@ -7,18 +7,14 @@
 #include <string>
 #include <vector>
 
-#include "classroom/catalog/former.h"
 #include "classroom/lessons/lesson.h"
-#include "classroom/lessons/lesson_check.h"
+#include "classroom/tasks/interpreter.h"
 #include "viz/app/activities/step_player.h"
 #include "viz/app/student/student_work.h"
 
 namespace raftarium::viz {
 
-// Whether the step brings a cluster of its own. Other steps go on with the present one.
-bool opens_cluster(const lab::LessonStep& step);
-
-class LessonActivity : public StepPlayer {
+class LessonActivity : public StepPlayer, private classroom::TaskRuns {
  public:
   LessonActivity(Workbench& bench, StudentWork& work, lab::Lesson lesson)
       : StepPlayer(bench), work_(work), lesson_(std::move(lesson)) {}
@@ -68,8 +64,12 @@ class LessonActivity : public StepPlayer {
   // Whether the user has to act or to change a setting, because no button does it.
   bool waits_for_user() const { return now().by_hand || (!now().compares.empty() && now().button.empty()); }
 
-  void open_cluster();
-  void begin_comparison();
+  lab::Timeline* first() override { return &timeline(); }
+  lab::Timeline* second() override;
+  void open(const lab::TaskStep& step, lab::Scenario scenario) override;
+  void open_second(lab::Scenario scenario) override;
+
+  void open_cluster() { bench().notices().report(classroom::open_step(*this, now())); }
   void begin_step();
   void arrange_screen();
   void show_step() override;

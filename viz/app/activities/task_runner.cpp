@@ -116,7 +116,7 @@ void TaskRunner::begin_lesson(lab::Lesson lesson) {
     bench_.begin(std::make_unique<AssignedScenarioActivity>(bench_, work_, std::move(lesson)));
     return sessions_.announce();
   }
-  if (opens_cluster(lesson.steps.front())) {
+  if (lesson.steps.front().opens_scenario()) {
     sessions_.leave();
   } else {
     // The lesson changes the user's cluster and may replace it, so it must not write over their session.

@@ -11,6 +11,9 @@ void draw_stage_caption(const DockRoom& room) {
   const DecisionMark* decision = runs ? nullptr : shown_decision(frame, selection, ui);
   Caption caption =
       selection.guide.asked ? Caption{Words(frame.scenario_title)} : caption_for(frame, decision, runs);
+  // An exercise's first caption only says how to begin, and must not compete with its question.
+  if (chrome.shows_exercise() && std::string_view(caption.what) == frame.scenario_title)
+    caption.tone = Caption::Tone::Pending;
   const bool has_line = !selection.guide.line.empty();
   if (has_line) {
     const bool is_now = decision != nullptr && decision->is_current;

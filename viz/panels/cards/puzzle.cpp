@@ -98,6 +98,67 @@ Words invitation_to(const lab::Moves& possible, const DockRoom& room) {
   return Words(room.ui.narrow() ? "Tap " : "Click ") + what;
 }
 
+enum class Chip : std::uint8_t { Made, Failed, Next, Later };
+
+float height_of_chip(const DockRoom& room) {
+  return room.ui.narrow() ? kTouchTarget : room.selection.presenting ? 32 : 38;
+}
+
+std::size_t moves_in_sight(const Column& column) {
+  return column.ui.narrow() ? 1 : static_cast<std::size_t>(std::max(2.0F, column.width / 140) - 1);
+}
+
+// `widest`: px of width for its words.
+Rect add_chip(Chip chip, std::size_t number, std::string_view label, ChipFlow& flow, float widest = 400) {
+  Ui& ui = flow.column.ui;
+  const Theme& theme = ui.theme();
+  const bool is_made = chip == Chip::Made || chip == Chip::Failed;
+  const Pen pen = ui.medium(type::kBody + 1, is_made              ? theme.text
+                                             : chip == Chip::Next ? theme.accent
+                                                                  : theme.muted);
+  const Rect box = flow.next(std::min(widest, text_width(pen, label)) + 52);
+  if (!flow.column.draws) return box;
+  if (is_made) {
+    fill(ui.list(), box, ink(theme.raised), box.h / 2);
+    ui.region("card.made." + digits(number), box);
+    ui.read("Move " + digits(number) + ": " + Words(label));
+  }
+  outline(ui.list(), box,
+          ink(chip == Chip::Failed ? theme.warning
+              : chip == Chip::Next ? theme.accent
+                                   : theme.line),
+          box.h / 2);
+  draw_text(ui.list(), ui.medium(type::kBody, theme.muted), {box.x + 18, box.center().y}, digits(number),
+            Align::Center);
+  draw_text(ui.list(), pen, {box.x + 34, box.center().y}, fitted(pen, label, widest));
+  return box;
+}
+
+// `which`: "2 of 3"
+bool press_next_chip(Ui& ui, const Rect& box, const Words& which, bool is_listed) {
+  ui.read("Move " + which + " is next.");
+  const Item it = ui.item("card.move", box);
+  ui.call("Choose move " + which + " from a list", is_listed);
+  ui.listed().expands = true;
+  if (it.hovered) fill(ui.list(), box, ink(ui.theme().accent, Ui::kPointed), box.h / 2);
+  if (it.focused) ui.ring(box);
+  return it.clicked;
+}
+
+// The student's last moves up to the present moment, in one line.
+void lay_out_exercise_moves(const DockRoom& room, Column& column) {
+  constexpr float kRoomForNext = 160;
+  const std::vector<std::string>& made = room.frame.students_moves;
+  const std::size_t in_sight = std::min<std::size_t>(made.size(), column.width >= 520 ? 2 : 1);
+  ChipFlow flow{column, height_of_chip(room)};
+  for (std::size_t i = made.size() - in_sight; i < made.size(); ++i)
+    add_chip(Chip::Made, i + 1, made[i], flow,
+             (column.width - kRoomForNext) / static_cast<float>(in_sight) - 60);
+  if (!room.chrome.card->goals.back().reached)
+    add_chip(Chip::Later, made.size() + 1, "Click a server", flow);
+  flow.end_line();
+}
+
 // A win shows all of its moves, as text where chips would fill the card.
 void list_moves(const DockRoom& room, const lab::Moves& made, Column& column) {
   column.paragraph(room.ui.medium(type::kBody, room.ui.theme().text),
@@ -156,54 +217,30 @@ bool lay_out_board_ending(const DockRoom& room, Column& column) {
 
 void lay_out_moves(const DockRoom& room, Column& column) {
   Ui& ui = room.ui;
-  const Theme& theme = ui.theme();
   const Card& card = *room.chrome.card;
-  const lab::Moves& made = card.puzzle->made;
+  if (!card.puzzle) return lay_out_exercise_moves(room, column);
+  const Card::Puzzle& puzzle = *card.puzzle;
   const lab::Moves possible = room.selection.guide.moves.value_or(lab::Moves());
   std::uint64_t& listed = ui.kept<PuzzleKept>().listed;
-  ChipFlow flow{column, ui.narrow() ? kTouchTarget : room.selection.presenting ? 32 : 38};
   const bool was_listed = listed == card.id;
+  const std::size_t made = puzzle.made.size();
+  const std::size_t in_sight = moves_in_sight(column);
+  if (puzzle.has_won && (ui.narrow() || made > 2 * in_sight)) return list_moves(room, puzzle.made, column);
+  ChipFlow flow{column, height_of_chip(room)};
   // Until it is won, the open board shows only its last moves.
-  const std::size_t in_sight =
-      ui.narrow() ? 1 : static_cast<std::size_t>(std::max(2.0F, column.width / 140) - 1);
-  if (card.puzzle->has_won && (ui.narrow() || made.size() > 2 * in_sight))
-    return list_moves(room, made, column);
-  const std::size_t first =
-      card.puzzle->is_open && !card.puzzle->has_won ? made.size() - std::min(made.size(), in_sight) : 0;
-  const std::size_t end =
-      card.puzzle->is_open ? made.size() + (possible.empty() ? 0 : 1) : card.puzzle->par;
-  for (std::size_t i = first; i < end; ++i) {
-    const bool is_next = i == made.size() && !possible.empty();
-    const Words words = i < made.size() ? Words(made[i].label(room.frame.names))
-                        : !is_next      ? Words("…")
-                                        : invitation_to(possible, room);
-    const Pen pen = ui.medium(type::kBody + 1, is_next           ? theme.accent
-                                               : i < made.size() ? theme.text
-                                                                 : theme.muted);
-    const Rect box = flow.next(text_width(pen, words) + 52);
-    if (i < made.size()) {
-      fill(ui.list(), box, ink(theme.raised), box.h / 2);
-      outline(ui.list(), box, ink(card.puzzle->has_failed ? theme.warning : theme.line), box.h / 2);
-      ui.region("card.made." + digits(i + 1), box);
-      ui.read("Move " + digits(i + 1) + ": " + words);
-    } else {
-      outline(ui.list(), box, ink(is_next ? theme.accent : theme.line), box.h / 2);
-    }
-    if (is_next) {
-      const Words which =
-          digits(i + 1) + (card.puzzle->is_open ? Words() : " of " + digits(card.puzzle->par));
-      ui.read("Move " + which + " is next.");
-      const Item it = ui.item("card.move", box);
-      ui.call("Choose move " + which + " from a list", listed == card.id);
-      ui.listed().expands = true;
-      if (it.hovered) fill(ui.list(), box, ink(theme.accent, Ui::kPointed), box.h / 2);
-      if (it.focused) ui.ring(box);
-      if (it.clicked) listed = listed == card.id ? 0 : card.id;
-    }
-    draw_text(ui.list(), ui.medium(type::kBody, theme.muted), {box.x + 18, box.center().y}, digits(i + 1),
-              Align::Center);
-    draw_text(ui.list(), pen, {box.x + 34, box.center().y}, words);
+  for (std::size_t i = puzzle.is_open && !puzzle.has_won ? made - std::min(made, in_sight) : 0; i < made;
+       ++i)
+    add_chip(puzzle.has_failed ? Chip::Failed : Chip::Made, i + 1, puzzle.made[i].label(room.frame.names),
+             flow);
+  if (!possible.empty()) {
+    const Rect box = add_chip(Chip::Next, made + 1, invitation_to(possible, room), flow);
+    if (press_next_chip(ui, box,
+                        digits(made + 1) + (puzzle.is_open ? Words() : " of " + digits(puzzle.par)),
+                        was_listed))
+      listed = was_listed ? 0 : card.id;
   }
+  for (std::size_t i = made + (possible.empty() ? 0 : 1); i < puzzle.par; ++i)
+    add_chip(Chip::Later, i + 1, "…", flow);
   flow.end_line();
   if (listed != card.id || possible.empty()) return;
   flow.height = ui.narrow() ? kTouchTarget : 30;

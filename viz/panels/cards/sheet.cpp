@@ -85,8 +85,9 @@ void draw_unfolded(const DockRoom& room, Column& sheet, const SheetLine& line) {
     column.paragraph(muted, "You began with this rule.", "protocol.reason");
   } else if (!line.is_new) {
     const lab::AnswerRunSpec& run = *line.round->run;
-    const std::string& failure =
-        run.puzzle && run.puzzle->goal ? run.puzzle->goal->says : run.variants.front().steps.back().says;
+    const std::string& failure = run.puzzle && !run.puzzle->is_open()
+                                     ? run.puzzle->goals.front().says
+                                     : run.variants.front().steps.back().says;
     // The failure names the round's servers and writes, which the open board does not have.
     const bool is_open_board = room.selection.guide.outlook.has_value();
     if (!is_open_board) column.paragraph(muted, "Without it: " + failure, "protocol.reason");

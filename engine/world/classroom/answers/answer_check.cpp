@@ -33,7 +33,7 @@ bool also_happens(const lab::Scenario& other, const lab::AnswerStep& step, sim::
   run.stop_telling();
   if (!play_within(run, from_us, budget)) return false;
   lab::EventCounter events(run.world());
-  while (!step.holds->holds(run.world()) || (step.until && !step.until->holds(run.world()))) {
+  while (!step.holds->holds(run.world()) || (step.until.holds && !step.until.holds->holds(run.world()))) {
     if (events.total() >= lab::kMaxAnswerWorldSteps || !run.has_due(until_us, {}) ||
         !budget.spend(events.count(run.world())))
       return false;

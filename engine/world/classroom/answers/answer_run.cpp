@@ -7,11 +7,11 @@
 #include "base/text.h"
 #include "classroom/catalog/event_budget.h"
 #include "classroom/catalog/library.h"
+#include "classroom/tasks/interpreter.h"
 #include "embedded/scenarios.h"
 #include "json/did_you_mean.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/rulebook.h"
-#include "lab/timeline/decisions.h"
 #include "lab/timeline/run.h"
 
 namespace raftarium::classroom {
@@ -38,32 +38,6 @@ base::Result<lab::Scenario> opened_scenario(const std::string& name) {
       base::text("open: expected a built-in scenario, got \"", name, '"', json::did_you_mean(name, names))};
 }
 
-// Returns false if the step does not end by `until_us`.
-lab::Resumable<bool> play_answer_step(lab::Timeline& timeline, const lab::AnswerStep& step,
-                                      sim::TimeUs until_us, lab::EventCounter& events,
-                                      lab::SheetRules& rules) {
-  const auto is_wanted = [&](const lab::TimedDecision& each) {
-    const raft::Decision& decision = each.decision;
-    return !decision.ruling && decision.node == step.server &&
-           lab::rule_text(decision.rule).name == step.rule &&
-           decision.taken == step.taken.value_or(decision.taken);
-  };
-  while (events.total() < lab::kMaxAnswerWorldSteps &&
-         timeline.run().has_due(until_us, timeline.journal())) {
-    lab::DecisionLog log;
-    timeline.step(&log);
-    co_yield events.count(timeline.world());
-    rules = {};
-    for (const lab::TimedDecision& each : log.decisions) {
-      if (step.server == raft::kNone || is_wanted(each)) rules.add(each.decision);
-    }
-    if ((step.server == raft::kNone || std::ranges::any_of(log.decisions, is_wanted)) &&
-        (!step.until || step.until->holds(timeline.world())))
-      co_return true;
-  }
-  co_return false;
-}
-
 // `world`: where the run has ended.
 base::Error endless_step(const lab::AnswerStep& step, std::size_t number, const sim::World& world,
                          sim::TimeUs until_us, const lab::EventCounter& events) {
@@ -71,13 +45,14 @@ base::Error endless_step(const lab::AnswerStep& step, std::size_t number, const 
                                 ? base::text("the run's ", until_us / 1000, " ms")
                                 : base::text(lab::kMaxAnswerWorldSteps,
                                              " events, of which large values and batches count as many");
-  std::string condition = step.until ? step.until->text() : "";
-  if (step.server != raft::kNone) {
-    const char* outcome = step.taken.value_or(false) ? " decides for" : " decides against";
-    condition = base::text('S', step.server.value(), step.taken ? outcome : " applies", " the rule ",
-                           step.rule, step.until ? " while " : "", condition);
+  std::string condition = step.until.holds ? step.until.holds->text() : "";
+  if (step.until.server != raft::kNone) {
+    const char* outcome = step.until.taken.value_or(false) ? " decides for" : " decides against";
+    condition = base::text('S', step.until.server.value(), step.until.taken ? outcome : " applies",
+                           " the rule ", step.until.rule, step.until.holds ? " while " : "", condition);
   }
-  const std::string decider = step.server == raft::kNone ? "" : base::text(" S", step.server.value(), '.');
+  const std::string decider =
+      step.until.server == raft::kNone ? "" : base::text(" S", step.until.server.value(), '.');
   return {base::text("step ", number, " never ends within ", limit, ". Line ", step.line, " waits until ",
                      condition, ". At the end, ", server_states(condition + decider, world))};
 }
@@ -179,17 +154,18 @@ lab::Resumable<base::Result<AnswerRun>> run_in_parts(const lab::Answer& answer,
   const sim::TimeUs until_us = std::min(shown.scenario.duration_us, lab::kMaxAnswerUs);
   for (const lab::AnswerStep& step : variant.steps) {
     const std::size_t number = shown.ends.size() + 1;
-    if (!step.rule.empty() && !lab::rule_named(step.rule)) co_return unknown_rule(step.rule);
-    lab::SheetRules rules;
-    const bool has_ended = co_await play_answer_step(timeline, step, until_us, events, rules);
-    if (!has_ended) co_return endless_step(step, number, world, until_us, events);
+    if (!step.until.rule.empty() && !lab::rule_named(step.until.rule))
+      co_return unknown_rule(step.until.rule);
+    const RunLimit limit{until_us, lab::kMaxAnswerWorldSteps};
+    const StepRun run = co_await run_until(timeline, step.until, {}, limit, events);
+    if (!run.reached) co_return endless_step(step, number, world, until_us, events);
     for (const lab::StepPoint& point : step.points) {
       if (const std::uint64_t server = std::max(point.server, point.to).value();
           server > world.members().size())
         co_return base::Error{
             base::text("step ", number, " points at a server that does not exist: S", server)};
     }
-    StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us(), std::nullopt, rules});
+    StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us(), std::nullopt, run.rules});
     if (!world.events().empty()) end.event = world.moments();
     if (!end.event) timeline.run_until(end.time_us);
     shown.scenario.moments.push_back(

@@ -43,11 +43,13 @@ AnswerStep read_answer_step(BlockReader& reader, const json::Json& one, const st
     return step;
   step.line = reader.line_of(path);
   const bool decides = one.contains("server");
-  if (decides) step.server = read_member(reader, one["server"], path + ".server", reader.servers(), {});
-  step.rule = reader.text(one, path, "rule", kMaxAnswerName, decides);
-  step.taken = reader.truth(one, path, "taken");
-  if (!decides && (step.taken || !step.rule.empty())) reader.complain(path, R"(expected "server" too)");
-  step.until = read_predicate(reader, one, path, "until", !decides, reader.servers());
+  if (decides)
+    step.until.server = read_member(reader, one["server"], path + ".server", reader.servers(), {});
+  step.until.rule = reader.text(one, path, "rule", kMaxAnswerName, decides);
+  step.until.taken = reader.truth(one, path, "taken");
+  if (!decides && (step.until.taken || !step.until.rule.empty()))
+    reader.complain(path, R"(expected "server" too)");
+  step.until.holds = read_predicate(reader, one, path, "until", !decides, reader.servers());
   step.says = read_sentence(reader, one, path, "say");
   step.holds = read_predicate(reader, one, path, "check", true, reader.servers());
   step.shows_decision = decides || !one.contains("point");
@@ -249,7 +251,7 @@ void read_puzzle_moves(BlockReader& reader, const json::Json& turn, Puzzle& puzz
   }
   puzzle.allowed = read_allowances(reader, turn.value("allowed", json::Json()), actions, Puzzle::kMaxMoves);
   puzzle.solution = read_moves(reader, turn, "solution", Puzzle::kMaxMoves);
-  puzzle.par = puzzle.solution.size();
+  puzzle.par = static_cast<std::uint32_t>(puzzle.solution.size());
   if (!turn.contains("solution") || turn["solution"].empty())
     reader.miss("", {"solution"}, R"(expected a "solution" of one to four moves)");
   puzzle.wait_us = reader.time(turn, "", "wait", kMaxAnswerUs).value_or(kUsualWaitUs);
@@ -269,7 +271,9 @@ void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run
   if (!goal) return;
   setup.name = run.variants.front().name;
   setup.shared = 0;
-  Puzzle puzzle{std::move(setup), std::move(goal)};
+  Puzzle puzzle;
+  puzzle.setup = std::move(setup);
+  puzzle.goals.push_back(std::move(*goal));
   reader.within("turn", [&] {
     puzzle.task = reader.text(turn, "", "task", kMaxWords, true);
     puzzle.promise =
@@ -296,7 +300,10 @@ void read_puzzle(BlockReader& reader, const json::Json& turn, AnswerRunSpec& run
 // The answer's own steps lead to the position.
 void read_open_board(BlockReader& reader, const json::Json& board, AnswerRunSpec& run) {
   if (!reader.is_object(board, "board", {"context", "switches"})) return;
-  Puzzle puzzle{.setup = run.variants.front(), .wait_us = kUsualWaitUs, .has_new_keys = true};
+  Puzzle puzzle;
+  puzzle.setup = run.variants.front();
+  puzzle.wait_us = kUsualWaitUs;
+  puzzle.has_new_keys = true;
   puzzle.context = reader.text(board, "board", "context", kMaxWords, true);
   const json::Json* list = reader.array(board, "board", "switches", kMaxAnswerList);
   for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {

@@ -27,10 +27,10 @@
 
 #include "base/result.h"
 #include "classroom/answers/stage_details.h"
-#include "classroom/lessons/goals.h"
 #include "classroom/lessons/lesson.h"
 #include "classroom/lessons/step_point.h"
 #include "classroom/open_board/moves.h"
+#include "classroom/tasks/challenge.h"
 #include "lab/scenario/scenario.h"
 #include "lab/scenario/sheet_rules.h"
 
@@ -43,12 +43,9 @@ inline constexpr std::size_t kLongestSentence = 112;  // characters of a step's 
 inline constexpr sim::TimeUs kMaxAnswerUs = 120'000'000;
 inline constexpr std::uint64_t kMaxAnswerWorldSteps = 200'000;
 
-// A step ends with the first event, after the step before it, at which `until` holds and `server` applies `rule`.
+// A step ends with the first event, after the step before it, that `until` waits for.
 struct AnswerStep {
-  std::optional<Predicate> until{};
-  raft::NodeId server{};  // kNone: the step needs no decision
-  std::string rule{};
-  std::optional<bool> taken{};       // whether the server does what the rule says; nullopt: either
+  Until until{Until::Check::EachEvent};
   std::uint32_t line = 0;            // in the chapter's file
   std::string says;                  // one sentence
   std::optional<Predicate> holds{};  // the claims of that sentence
@@ -106,20 +103,16 @@ struct BoardSwitch {
 
 // The reader's turn in a round: a prepared position, a goal and a few moves. classroom/open_board/puzzle.h plays it.
 //
-// The open board is a puzzle with switches. It allows all moves, in any number, and any violation of safety wins.
-struct Puzzle {
+// The open board is a puzzle with switches. It allows all moves, in any number, and has no goal: any violation of
+// safety wins. A turn has one goal, and `par` is its number of moves.
+struct Puzzle : Challenge {
   static constexpr std::size_t kMaxMoves = 4;
 
-  AnswerVariant setup;         // its last step is the position
-  std::optional<Goal> goal{};  // nullopt on the open board
-  std::string task{};          // "make your protocol lose x = 9."
-  std::size_t promise = 0;     // the number of the write that the attack loses; 0: none
-  std::vector<Allowance> allowed{};
-  std::size_t par = 0;  // the number of moves
+  AnswerVariant setup;      // its last step is the position
+  std::string task{};       // "make your protocol lose x = 9."
+  std::size_t promise = 0;  // the number of the write that the attack loses; 0: none
   sim::TimeUs wait_us = 0;
   Moves solution{};
-  std::vector<std::string> hints{};
-  std::vector<Advice> advice{};
   // How the right option stops any winning attack, and where playing begins if not at the position.
   std::vector<AnswerStep> stopped{};
   std::optional<sim::TimeUs> stopped_from_us{};

@@ -31,6 +31,7 @@ class EventBudget {
     return left_ > 0;
   }
   bool is_spent() const { return left_ == 0; }
+  std::uint64_t left() const { return left_; }
   std::uint64_t spent() const { return events_ - left_; }
   std::string refusal() const { return "expected at most " + base::grouped(events_) + " events in all"; }
 

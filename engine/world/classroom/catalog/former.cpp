@@ -72,7 +72,7 @@ base::Result<lab::Scenario> scenario_beside(const lab::Scenario& open, const std
   return built_in_scenario(name, played_version(lab::kScenarioVersion, open.cluster.version));
 }
 
-base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step) {
+base::Result<lab::Scenario> scenario_of(const lab::TaskStep& step) {
   return built_in_scenario(step.opens, step.version.value_or(kFormerVersion));
 }
 

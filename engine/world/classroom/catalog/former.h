@@ -28,7 +28,7 @@ base::Result<lab::Scenario> built_in_scenario(const std::string& name, int versi
 base::Result<lab::Scenario> scenario_beside(const lab::Scenario& open, const std::string& name);
 
 // The built-in scenario that a lesson's step opens. Lessons of earlier releases name no version.
-base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step);
+base::Result<lab::Scenario> scenario_of(const lab::TaskStep& step);
 
 // The scenario version that a link's query asks for: the value of "v". Links of earlier releases have no "v". They
 // get kFormerVersion if they point into the run, such as "t=2800000" or "moment=2". Other links get the newest version,

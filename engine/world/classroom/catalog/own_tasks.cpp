@@ -99,7 +99,7 @@ base::Result<OwnTask> read_own_task(const std::string& file, std::string_view by
 const lab::Scenario* assigned_scenario(const lab::Lesson& lesson) {
   if (!lesson.name.ends_with(kScenarioEnding) || lesson.steps.size() != 1) return nullptr;
   const lab::LessonStep& step = lesson.steps.front();
-  return step.scenario && step.button == kButtonAroundScenario && !step.goal && step.acts.empty()
+  return step.scenario && step.button == kButtonAroundScenario && !step.until.holds && step.acts.empty()
              ? &*step.scenario
              : nullptr;
 }

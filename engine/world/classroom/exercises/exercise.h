@@ -19,9 +19,9 @@
 
 #include "base/result.h"
 #include "classroom/game/decision_point.h"
-#include "classroom/lessons/goals.h"
 #include "classroom/lessons/step_point.h"
-#include "lab/scenario/scenario.h"
+#include "classroom/tasks/challenge.h"
+#include "classroom/tasks/step.h"
 #include "lab/timeline/resumable.h"
 #include "lab/timeline/run.h"
 
@@ -35,18 +35,6 @@ inline constexpr const char* kCannotBeDone = "It cannot be done";
 
 enum class ExerciseKind : std::uint8_t { Predict, Construct, FindBug, Repair, Level };
 const char* describe(ExerciseKind kind);  // "predict", "find the bug"
-
-// A choice. It is right if `holds` is true at the end of the scenario, if the cluster has `bug`, or if `row` wins the
-// exercise's experiment.
-struct Answer {
-  std::string says;
-  std::optional<lab::Predicate> holds;
-  std::optional<raft::Bug> bug;
-  std::string why;              // explanation for students who choose it
-  std::size_t place = 0;        // its position in the file, from 0; a variant has another order
-  std::size_t row = 0;          // of the experiment's chart, from 1; 0: none
-  std::optional<bool> right{};  // stated by the file, for a question that no single run decides
-};
 
 // A server's log as the question shows it, even if no cluster can hold it.
 struct ShownLog {
@@ -64,10 +52,6 @@ struct ExerciseExperiment {
   std::size_t winner = 0;  // the first row with the lowest value, from 1
 };
 
-using lab::Advice;
-using lab::Allowance;  // counted as by acts_of()
-using lab::Goal;       // to be reached after all goals before it
-
 // A possible submission. Its actions run one after the other, each when its time has come or its condition holds.
 struct Sample {
   std::vector<lab::Action> acts;
@@ -76,36 +60,31 @@ struct Sample {
   std::string reason{};
 };
 
-struct Exercise {
+// Its challenge has no goals if it only asks a question.
+struct Exercise : lab::Challenge {
   std::string name;      // the file's name without folder and extension
   std::string formerly;  // its name in earlier releases, which links and submissions may use; may be empty
   std::string title;
   std::string misconception;  // the wrong belief that the exercise disproves
   std::string refuted_by;     // a built-in scenario that disproves it too; may be empty
   std::string task;
-  std::vector<std::string> hints;  // each says more than the one before
-  lab::Scenario scenario;          // includes `bugs` if there is a bug to find: do not show it
+  lab::Scenario scenario;  // includes `bugs` if there is a bug to find: do not show it
   std::string question;
-  std::vector<Answer> answers;
+  std::vector<lab::TaskChoice> answers;
   bool several = false;                // all right answers have to be chosen; see answer_of()
   bool indexes = false;                // the answers are log indexes, so a click on an entry picks one
   std::vector<lab::StepPoint> points;  // what shows why the answer is right, before the clock runs
   std::vector<ShownLog> table;         // for each server; empty: the screen shows the scenario's logs
   std::string generator;        // makes each student's logs and answers (generated_case.h); may be empty
   std::string second_question;  // asks why; empty if there is none
-  std::vector<Answer> reasons;  // its answers
-  std::string because;          // explains the right answer; empty: its `why` does
-  std::string repair;           // name of the changed rule to repair (repair.h); empty in other kinds
-  std::string level;            // name of the level to play (level.h); empty in other kinds
-  raft::NodeId player;          // in a variant of a level: the student's server
+  std::vector<lab::TaskChoice> reasons;  // its answers
+  std::string because;                   // explains the right answer; empty: its `why` does
+  std::string repair;   // name of the changed rule to repair (repair.h); empty in other kinds
+  std::string level;    // name of the level to play (level.h); empty in other kinds
+  raft::NodeId player;  // in a variant of a level: the student's server
   std::vector<DecisionPoint> decisions;  // and its decisions
-  std::vector<Goal> goals;
-  std::string impossible;  // why the goals cannot be reached; empty if they can
+  std::string impossible;                // why the goals cannot be reached; empty if they can
   ExerciseExperiment experiment;
-  // The only actions allowed. Empty: any action, any number of times, except operations and decisions.
-  std::vector<Allowance> allowed;
-  std::uint32_t par = 0;  // number of actions that are enough; 0: nothing to do
-  std::vector<Advice> advice;
   std::vector<Sample> samples;        // the first one is the solution
   std::vector<sim::Property> unsaid;  // see leaves_unsaid()
   std::size_t cases = 1;              // see case_of()
@@ -169,7 +148,7 @@ std::uint64_t seed_for(const Exercise& exercise, std::string_view student, std::
 bool is_work_of(const Exercise& exercise, std::string_view student, std::uint32_t round,
                 const lab::Scenario& recording);
 
-// A set of answers, with a bit for each Answer::place.
+// A set of answers, with a bit for each lab::TaskChoice::place.
 using AnswerSet = std::uint32_t;
 // Their texts in the order of the file, separated by ", ".
 std::string answer_of(const Exercise& exercise, AnswerSet chosen);
@@ -178,7 +157,7 @@ AnswerSet chosen_in(const Exercise& exercise, std::string_view says);
 
 // A submission for one exercise.
 struct Work {
-  std::string answer;  // Answer::says, answer_of() several, or a typed expression; may be empty
+  std::string answer;  // lab::TaskChoice::says, answer_of() several, or a typed expression; may be empty
   std::optional<lab::Scenario>
       recording;  // lab::Timeline::recording() of the branch on which the goal is reached
   std::string
@@ -226,7 +205,7 @@ std::string beyond_allowed(const Exercise& exercise, const lab::Journal& journal
 base::Result<Work> perform(const Exercise& exercise, const Sample& sample);
 
 // True if this is the right one of exercise.answers or exercise.reasons.
-bool is_right(const Exercise& exercise, const Answer& answer);
+bool is_right(const Exercise& exercise, const lab::TaskChoice& answer);
 
 // Tests each case of a new exercise, and `students` variants. Doing nothing must not solve it, the solution must solve
 // it within par, each wrong sample must fail with the expected feedback, and exactly one answer must be right. Returns

@@ -132,8 +132,8 @@ bool has_free_values(const Exercise& one) {
   };
   return one.is_by_hand() && std::ranges::none_of(one.scenario.actions, compares) &&
          std::ranges::none_of(one.samples.front().acts, compares) &&
-         std::ranges::none_of(one.goals, quotes, &Goal::reached) &&
-         std::ranges::none_of(one.advice, quotes, &Advice::holds);
+         std::ranges::none_of(one.goals, quotes, &lab::Goal::reached) &&
+         std::ranges::none_of(one.advice, quotes, &lab::Advice::holds);
 }
 
 // Actions and predicates may go on calling a server S1, so only the texts get its new name.
@@ -294,7 +294,7 @@ bool is_same_for_all(const Exercise& exercise) {
     changed.servers.assign(exercise.scenario.cluster.members, sim::kMaxMembers);
   for (const Json& word : root_of(exercise, "").value("own_words", Json::array()))
     changed.words.emplace_back(word.get<std::string>(), "");
-  const auto is_fixed = [&](const Answer& answer) {
+  const auto is_fixed = [&](const lab::TaskChoice& answer) {
     return (!answer.holds || !exercise.table.empty()) && renamed(answer.says, changed) == answer.says;
   };
   return std::ranges::all_of(exercise.answers, is_fixed) && std::ranges::all_of(exercise.reasons, is_fixed);

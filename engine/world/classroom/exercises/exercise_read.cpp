@@ -202,7 +202,7 @@ class Reader {
 
   void stated_answers() {
     exercise_.several = fields_.truth(root_, "", "several").value_or(false);
-    for (const Answer& answer : exercise_.answers) {
+    for (const lab::TaskChoice& answer : exercise_.answers) {
       const std::string path = FieldReader::item("answers", answer.place);
       if (answer.right.has_value() != (exercise_.several || exercise_.states_answers()))
         fields_.complain(path, R"(expected "right" in all answers or in none; "several" needs it)");
@@ -244,13 +244,13 @@ class Reader {
     }
   }
 
-  void answer(const Json& value, const std::string& path, std::vector<Answer>& all) {
+  void answer(const Json& value, const std::string& path, std::vector<lab::TaskChoice>& all) {
     if (!fields_.is_object(value, path, {"says", "if", "bug", "row", "right", "why"})) return;
-    Answer answer;
+    lab::TaskChoice answer;
     answer.says = fields_.text(value, path, "says", kMaxShort, true);
     answer.why = fields_.text(value, path, "why", kMaxText, true);
     answer.place = all.size();
-    for (const Answer& other : all) {
+    for (const lab::TaskChoice& other : all) {
       if (other.says == answer.says) fields_.complain(path, "two answers say the same");
     }
     if (value.count("if") + value.count("bug") + value.count("row") + value.count("right") != 1)
@@ -292,10 +292,11 @@ class Reader {
     if (wrong) known.emplace_back("hears");
     if (!fields_.is_object(value, path, known)) return;
     Sample sample;
-    const auto chosen = [&](const char* field, const std::vector<Answer>& all, const char* wanted) {
+    const auto chosen = [&](const char* field, const std::vector<lab::TaskChoice>& all,
+                            const char* wanted) {
       std::string says = fields_.text(value, path, field, kMaxShort, false);
       const bool offered = (exercise_.several && chosen_in(exercise_, says) != 0) ||
-                           std::ranges::contains(all, says, &Answer::says);
+                           std::ranges::contains(all, says, &lab::TaskChoice::says);
       if (!offered && (!says.empty() || !all.empty())) fields_.complain(path, wanted);
       return says;
     };
@@ -410,7 +411,7 @@ ExerciseKind Exercise::kind() const {
   if (!level.empty()) return ExerciseKind::Level;
   if (!repair.empty()) return ExerciseKind::Repair;
   const bool rules =
-      std::ranges::any_of(answers, [](const Answer& answer) { return answer.bug.has_value(); });
+      std::ranges::any_of(answers, [](const lab::TaskChoice& answer) { return answer.bug.has_value(); });
   if (rules) return ExerciseKind::FindBug;
   return goals.empty() ? ExerciseKind::Predict : ExerciseKind::Construct;
 }

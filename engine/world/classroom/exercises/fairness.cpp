@@ -37,7 +37,7 @@ std::vector<sim::Command::Kind> allowed_actions(const Exercise& exercise) {
     return {Is::Crash,   Is::Restart, Is::Isolate, Is::Cut, Is::Partition,
             Is::HealAll, Is::Timeout, Is::Timeout, Is::Put};
   std::vector<Is> all;
-  for (const Allowance& allowed : exercise.allowed) all.insert(all.end(), allowed.times, allowed.kind);
+  for (const lab::Allowance& allowed : exercise.allowed) all.insert(all.end(), allowed.times, allowed.kind);
   return all;
 }
 

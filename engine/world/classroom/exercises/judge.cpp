@@ -16,6 +16,7 @@
 #include "classroom/game/game.h"
 #include "classroom/game/level.h"
 #include "classroom/making/move_search.h"
+#include "classroom/tasks/interpreter.h"
 #include "lab/scenario/release.h"
 #include "lab/telling/action_words.h"
 #include "lab/timeline/run.h"
@@ -92,33 +93,22 @@ lab::Resumable<> play(const Exercise& exercise, const lab::Scenario& scenario, J
     co_return;
   }
   if (judgement.reached == exercise.goals.size()) co_return;
-  const Advice* advice = lab::advice_for(exercise.advice, run.world());
   judgement.says =
-      advice != nullptr ? advice->says : "Not reached yet: " + exercise.goals[judgement.reached].says + ".";
+      exercise.advice_for(run.world(), "Not reached yet: " + exercise.goals[judgement.reached].says + ".");
 }
 
 // For each of `answers`, whether it is right.
-std::vector<bool> right_answers(const Exercise& exercise, const std::vector<Answer>& answers) {
-  std::vector<bool> right;
+std::vector<bool> right_answers(const Exercise& exercise, const std::vector<lab::TaskChoice>& answers) {
+  TaskOutcome outcome{nullptr, exercise.scenario.cluster.bugs, exercise.experiment.winner};
   std::optional<lab::Run> run;
-  for (const Answer& answer : answers) {
-    if (answer.right) {
-      right.push_back(*answer.right);
-      continue;
-    }
-    if (answer.bug) {
-      right.push_back(exercise.scenario.cluster.bugs.contains(*answer.bug));
-      continue;
-    }
-    if (answer.row > 0) {
-      right.push_back(answer.row == exercise.experiment.winner);
-      continue;
-    }
-    if (!run) {
+  std::vector<bool> right;
+  for (const lab::TaskChoice& answer : answers) {
+    if (answer.holds && !run) {
       run.emplace(std::make_shared<const lab::Scenario>(exercise.scenario));
       run->run_until(exercise.scenario.end_us(), {});
+      outcome.world = &run->world();
     }
-    right.push_back(answer.holds->holds(run->world()));
+    right.push_back(is_right(answer, outcome));
   }
   return right;
 }
@@ -200,9 +190,9 @@ std::string wrong_with_start(const Exercise& exercise, bool searches) {
          base::counted(count_moves(*found.solution), "move");
 }
 
-void judge_answer(const Exercise& exercise, const std::vector<Answer>& answers, const std::string& says,
-                  Judgement& judgement) {
-  const auto chosen = std::ranges::find(answers, says, &Answer::says);
+void judge_answer(const Exercise& exercise, const std::vector<lab::TaskChoice>& answers,
+                  const std::string& says, Judgement& judgement) {
+  const auto chosen = std::ranges::find(answers, says, &lab::TaskChoice::says);
   judgement.solved = false;
   if (says.empty()) {
     judgement.says = "Choose an answer.";
@@ -216,8 +206,8 @@ void judge_answer(const Exercise& exercise, const std::vector<Answer>& answers, 
 
 // Explains one mistake at a time. A wrong choice comes before a missing one.
 void judge_several(const Exercise& exercise, AnswerSet chosen, Judgement& judgement) {
-  const Answer* mistake = nullptr;
-  for (const Answer& answer : exercise.answers) {
+  const lab::TaskChoice* mistake = nullptr;
+  for (const lab::TaskChoice& answer : exercise.answers) {
     const bool is_chosen = (chosen >> answer.place & 1U) != 0;
     if (answer.right != is_chosen && (mistake == nullptr || is_chosen)) mistake = &answer;
   }
@@ -266,9 +256,7 @@ std::size_t goals_reached(const Exercise& exercise, const sim::World& world, std
   if (scenario.start &&
       (!has_started(scenario, world, world.now_us()) || world.now_us() > scenario.end_us()))
     return before;
-  std::size_t reached = before;
-  while (reached < exercise.goals.size() && exercise.goals[reached].reached.holds(world)) ++reached;
-  return reached;
+  return exercise.goals_reached(world, before);
 }
 
 std::vector<sim::Command::Kind> acts_of(const lab::Journal& journal) {
@@ -289,14 +277,12 @@ std::string beyond_allowed(const Exercise& exercise, const lab::Journal& journal
   for (const sim::Command::Kind kind : acts) {
     if (seen[static_cast<std::size_t>(kind)]) continue;
     seen.set(static_cast<std::size_t>(kind));
-    if (exercise.allowed.empty() && !sim::is_operation(kind) && kind != sim::Command::Kind::Decide)
-      continue;
     const auto used = static_cast<std::uint32_t>(std::ranges::count(acts, kind));
-    const auto allowed = std::ranges::find(exercise.allowed, kind, &Allowance::kind);
+    const std::uint32_t limit = exercise.limit_of(kind);
+    if (used <= limit) continue;
     const std::string what = "\"" + std::string(lab::action_name(kind)) + "\"";
-    if (allowed == exercise.allowed.end()) return what + " is not allowed in this exercise.";
-    if (used > allowed->times)
-      return what + " is allowed " + times(allowed->times) + " here, and was used " + times(used) + ".";
+    if (limit == 0) return what + " is not allowed in this exercise.";
+    return what + " is allowed " + times(limit) + " here, and was used " + times(used) + ".";
   }
   return {};
 }
@@ -304,7 +290,7 @@ std::string beyond_allowed(const Exercise& exercise, const lab::Journal& journal
 std::string answer_of(const Exercise& exercise, AnswerSet chosen) {
   std::string says;
   for (std::size_t place = 0; place < exercise.answers.size(); ++place) {
-    for (const Answer& answer : exercise.answers) {
+    for (const lab::TaskChoice& answer : exercise.answers) {
       if (answer.place == place && (chosen >> place & 1U) != 0)
         says += (says.empty() ? "" : ", ") + answer.says;
     }
@@ -315,14 +301,14 @@ std::string answer_of(const Exercise& exercise, AnswerSet chosen) {
 AnswerSet chosen_in(const Exercise& exercise, std::string_view says) {
   const std::string list = ", " + std::string(says) + ", ";
   AnswerSet chosen = 0;
-  for (const Answer& answer : exercise.answers) {
+  for (const lab::TaskChoice& answer : exercise.answers) {
     if (list.contains(", " + answer.says + ", ")) chosen |= AnswerSet{1} << answer.place;
   }
   // Each part has to be an answer, in any order.
   return answer_of(exercise, chosen).size() == says.size() ? chosen : 0;
 }
 
-bool is_right(const Exercise& exercise, const Answer& answer) {
+bool is_right(const Exercise& exercise, const lab::TaskChoice& answer) {
   return right_answers(exercise, {answer}).front();
 }
 
@@ -515,7 +501,7 @@ std::vector<std::string> check(const Exercise& exercise, std::size_t students) {
       complain("its scenario is too long: " + budget.refusal() + R"(; shorten its "duration")");
       return wrong;
     }
-    for (const std::vector<Answer>* answers : {&own.answers, &own.reasons}) {
+    for (const std::vector<lab::TaskChoice>* answers : {&own.answers, &own.reasons}) {
       if (answers->empty()) continue;
       const std::vector<bool> right = right_answers(own, *answers);
       const auto count = std::ranges::count(right, true);

@@ -1,4 +1,4 @@
-// Reads what goals.h describes.
+// Reads the parts of a Challenge.
 
 #include "base/text.h"
 #include "classroom/lessons/lesson_fields.h"

@@ -39,7 +39,7 @@ void read_answers(json::FieldReader& reader, const json::Json& root, const Serve
     const std::string says = reader.text(one, path, "says", kMaxWords, true);
     const std::string why = reader.text(one, path, "why", kMaxWords, true);
     auto holds = read_predicate(reader, one, path, "if", true, servers);
-    if (holds) step.answers.push_back({says, std::move(*holds), why});
+    if (holds) step.answers.push_back({says, why, i, std::move(holds)});
   }
 }
 
@@ -127,7 +127,7 @@ void read_step(json::FieldReader& reader, const json::Json& root, Servers& serve
     for (std::size_t i = 0; i < acts->size(); ++i)
       read_act_of_step(reader, (*acts)[i], json::FieldReader::item(acting, i), servers, step);
   }
-  step.goal = read_predicate(reader, root, "", "until", step.by_hand, servers);
+  step.until.holds = read_predicate(reader, root, "", "until", step.by_hand, servers);
   step.hints = read_words(reader, root, "hints", kMaxHints);
   read_answers(reader, root, servers, step);
   read_points(reader, root, servers, step);

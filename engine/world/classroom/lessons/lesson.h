@@ -20,8 +20,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "lab/scenario/predicate.h"
-#include "lab/scenario/scenario.h"
+#include "classroom/tasks/step.h"
 
 namespace raftarium::lab {
 
@@ -49,44 +48,18 @@ struct Paragraph {
 // A paragraph of one phrase.
 Paragraph paragraph(std::string text, Phrase::Face face = Phrase::Face::Plain);
 
-struct LessonStep {
+// A step with its card.
+struct LessonStep : TaskStep {
   std::string title;
   std::vector<Paragraph> text;
-  // The scenario that this step opens. Without either, the previous one stays open.
-  std::string opens;           // the name of a built-in scenario
-  std::optional<int> version;  // of that scenario, when the lesson was written; older lessons have none
-  std::optional<Scenario> scenario;  // a scenario in the lesson itself
-  // The button's label and actions. Without a goal, the next step follows at once.
-  std::string button;
-  std::vector<sim::Command> acts;
-  // The person performs the actions. After all hints, the program offers to do it.
-  bool by_hand = false;
-  std::vector<std::string> hints;  // each reveals more than the one before
-  // The question to answer before time runs. The answer that holds when the goal is reached is right.
-  struct Answer {
-    std::string says;
-    Predicate holds;
-    std::string why;  // shown after this answer was chosen
-  };
-  std::string question;
-  std::vector<Answer> answers;
+  std::string button;  // begins the step
+  // Of a step by hand. Each reveals more than the one before, and after the last one the program offers to do it.
+  std::vector<std::string> hints;
   std::vector<raft::NodeId> points;  // servers that the text mentions; the screen marks them
-  // Time runs until this holds. Then the next step begins.
-  std::optional<Predicate> goal;
-  // Turning points on the way to the goal, in order. Time stops at each until the person goes on.
-  struct Stop {
-    Predicate when;
-    std::string says;
-    std::string title{};  // may be empty
-  };
-  std::vector<Stop> stops;
   // Parts of the screen that appear or disappear with this step: words of lesson_parts().
   std::vector<std::string> shows;
   std::vector<std::string> hides;
   std::vector<std::string> settings;  // that the reader may change: names of setting_infos()
-  // A change of one setting, "pre_vote=true", or empty. Once the reader has made it, a second run is shown beside
-  // the first, until a step opens another scenario. Actions apply to both runs, and predicates to the first.
-  std::string compares;
   // What the button opens before the next step: the name of a built-in experiment, or the JSON of one without a
   // scenario, which then runs on the open cluster. May be empty.
   std::string experiment;

@@ -4,27 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "classroom/catalog/event_budget.h"
 #include "classroom/lessons/lesson.h"
-#include "lab/timeline/resumable.h"
-#include "lab/timeline/timeline.h"
 
 namespace raftarium::classroom {
-
-inline constexpr sim::TimeUs kStepPatienceUs = 60'000'000;  // virtual time limit for one step
-
-struct StepRun {
-  std::vector<lab::Instant> stops;  // those that came
-  lab::Instant end;
-  bool reached = false;
-};
-// Lets time run until the step's goal is reached, for `patience_us`, or until the budget is spent.
-// REQUIRES: the step's acts are done.
-lab::Resumable<StepRun> run_step(lab::Timeline& timeline, const lab::LessonStep& step, EventBudget& budget,
-                                 sim::TimeUs patience_us = kStepPatienceUs);
-
-// The scenario of the second run of a step that compares: everything so far, with the step's change of a setting.
-base::Result<lab::Scenario> compared_scenario(const lab::Timeline& timeline, const lab::LessonStep& step);
 
 // Returns one line per problem: an action that is refused, a goal that is never reached or was reached before, a stop
 // that does not come, a question without exactly one right answer, an unknown scenario, or a comparison that changes

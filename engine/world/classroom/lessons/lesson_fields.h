@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "classroom/lessons/goals.h"
+#include "classroom/tasks/challenge.h"
 #include "json/field_reader.h"
 #include "lab/scenario/predicate.h"
 #include "lab/scenario/servers.h"

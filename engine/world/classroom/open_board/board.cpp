@@ -76,11 +76,8 @@ lab::Moves Board::possible_moves() const {
   lab::Moves all;
   if (has_won_ || is_too_long() || (!puzzle_->is_open() && moves_.size() == puzzle_->par)) return all;
   for (const lab::MoveKind& kind : lab::kMoveKinds) {
-    const auto allows = [&](const lab::Allowance& one) {
-      const auto is_of_kind = [&](const lab::Move& made) { return made.action == kind.action; };
-      return one.kind == kind.action && std::cmp_less(std::ranges::count_if(moves_, is_of_kind), one.times);
-    };
-    if (!puzzle_->is_open() && std::ranges::none_of(puzzle_->allowed, allows)) continue;
+    const auto used = std::ranges::count(moves_, kind.action, &lab::Move::action);
+    if (std::cmp_greater_equal(used, puzzle_->limit_of(kind.action))) continue;
     for (const raft::NodeId id : world().members()) {
       for (const raft::NodeId to :
            kind.action == Action::Drop ? world().members() : std::vector{raft::kNone}) {
@@ -155,13 +152,12 @@ std::uint64_t Board::play_until(sim::TimeUs time_us, ConsequenceTeller* teller) 
 lab::Resumable<> Board::make_in_parts(lab::Move move, ConsequenceTeller* teller) {
   moves_.push_back(move);
   run_.run_until(world().now_us() + kMoveOffsetUs, {});
-  if (!puzzle_->goal) co_return co_await make_on_open_board(move, teller);
+  if (puzzle_->is_open()) co_return co_await make_on_open_board(move, teller);
   const sim::TimeUs wait_us = world().now_us() + puzzle_->wait_us + kMoveOffsetUs;
   carry_out(commands_of(move));
   if (teller != nullptr) teller->tell_move(move, world());
   const sim::TimeUs until_us = moves_.size() == puzzle_->par ? std::max(wait_us, end_us_) : wait_us;
-  while (!(has_won_ = puzzle_->goal->reached.holds(world())) && world().now_us() < until_us &&
-         !is_too_long())
+  while (!(has_won_ = puzzle_->goals_reached(world()) > 0) && world().now_us() < until_us && !is_too_long())
     co_yield play_until(until_us, teller);
 }
 

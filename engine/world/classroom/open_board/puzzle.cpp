@@ -243,8 +243,8 @@ lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& ans
     Consequence summary = co_await add_consequences(attack, board, move, puzzle.is_open());
     if (board.has_won() && puzzle.is_open()) {
       co_await add_aftermath(attack, board);
-    } else if (puzzle.goal && board.has_won()) {
-      add_step(attack, {board.world().now_us(), puzzle.goal->says, steps.back().points});
+    } else if (board.has_won()) {
+      add_step(attack, {board.world().now_us(), puzzle.goals.front().says, steps.back().points});
     } else if (!board.possible_moves().empty() && !(puzzle.is_open() && is_instant(attack, board))) {
       add_step(attack, std::move(summary));
     }
@@ -259,8 +259,7 @@ lab::Resumable<base::Result<Attack>> play_attack_in_parts(const lab::Answer& ans
   if (attack.is_too_long)
     attack.failure = "The run was stopped after " + base::grouped(lab::kMaxAnswerWorldSteps) + " events.";
   if (attack.wins || attack.is_too_long || !attack.next.empty()) co_return std::move(attack);
-  const lab::Advice* advice = lab::advice_for(puzzle.advice, board.world());
-  attack.failure = advice != nullptr ? advice->says : "These moves do not reach the goal.";
+  attack.failure = puzzle.advice_for(board.world(), "These moves do not reach the goal.");
   co_return std::move(attack);
 }
 

@@ -23,7 +23,7 @@ class PuzzleCheck {
  private:
   const lab::Puzzle& puzzle() const { return *answer_.run->puzzle; }
   // NOLINTNEXTLINE(bugprone-unchecked-optional-access): only the open board has none.
-  const lab::Predicate& goal() const { return puzzle().goal->reached; }
+  const lab::Predicate& goal() const { return puzzle().goals.front().reached; }
   // These return false if the other checks would make no sense.
   bool fail(const std::string& problem) {
     problems_.push_back(problem);

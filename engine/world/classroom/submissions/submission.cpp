@@ -276,8 +276,8 @@ bool fails_at_first(const Exercise& own, const SubmittedWork& submitted) {
   const std::string& first = first_answer_of(submitted);
   if (first.empty()) return !submitted.work.answer.empty();
   if (own.several || own.answers.empty()) return !judge(own, {first, std::nullopt}).solved;
-  const auto is_wrong = [&](const std::vector<Answer>& answers, const std::string& says) {
-    return !says.empty() && std::ranges::none_of(answers, [&](const Answer& answer) {
+  const auto is_wrong = [&](const std::vector<lab::TaskChoice>& answers, const std::string& says) {
+    return !says.empty() && std::ranges::none_of(answers, [&](const lab::TaskChoice& answer) {
       return answer.says == says && is_right(own, answer);
     });
   };
