@@ -21,7 +21,8 @@ raftarium_test(
     screen_changed_rules_test.cpp screen_code_test.cpp screen_answers_test.cpp
     screen_presenting_test.cpp screen_rounds_test.cpp reading_test.cpp routes.cpp
     log_editor_test.cpp manual_links_test.cpp maker_test.cpp known_bugs_test.cpp document_test.cpp
-    exercise_card_test.cpp repair_exercise_test.cpp log_question_test.cpp game_test.cpp counted_work_test.cpp student.cpp
+    exercise_card_test.cpp
+    repair_exercise_test.cpp log_question_test.cpp game_test.cpp counted_work_test.cpp student.cpp
     auto_speed_test.cpp marks_test.cpp stage_test.cpp step_faults.cpp calm_stage_test.cpp cells_test.cpp
     ring_layout_test.cpp label_placer_test.cpp focus_test.cpp random_visits_test.cpp shown_callouts_test.cpp
     disks_test.cpp first_sight_test.cpp screen_board_test.cpp pace_test.cpp homework_test.cpp loading_test.cpp

@@ -202,7 +202,8 @@ TEST_SUITE("cards") {
     phone.play_on();
     phone.draw(60);
     EXPECT(height_of(phone, "card.verdict") >= 18);
-    EXPECT_FALSE(phone.has("card.more"));
+    // It is whole, because the answers follow it.
+    EXPECT(phone.region("card.verdict").bottom() < phone.region("card.choice.0").y);
   }
 }
 

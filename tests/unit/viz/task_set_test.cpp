@@ -364,6 +364,7 @@ TEST_SUITE("sets of tasks") {
     student.click("exercise.fresh_read");
     student.click("hand_in.nobody");
     for (int i = 0; i < 6 && !student.has("card.next"); ++i) {
+      student.scroll_to("card.choice." + std::to_string(i), "panel.card");
       REQUIRE(student.has("card.choice." + std::to_string(i)));
       student.click("card.choice." + std::to_string(i));
       student.play_on();

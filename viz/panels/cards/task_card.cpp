@@ -14,6 +14,8 @@ struct TaskCardState {
   Prose text;
   Prose notes;             // the end of the text, if it stands in the second column
   std::uint64_t card = 0;  // id of the one that is shown
+  std::string title;       // of that card
+  std::size_t paragraphs = 0;
   // A round explains its words itself, and the glossary would use those of later rounds.
   std::vector<const lab::Term*> known = [] {
     std::vector<const lab::Term*> all;
@@ -229,15 +231,18 @@ FixedParts fixed_parts_of(const Card& card, bool narrow, bool has_buttons) {
 void draw_task_body(const DockRoom& room, const Rect& area) {
   Ui& ui = room.ui;
   const Card& card = *room.chrome.card;
-  const bool is_new = std::exchange(ui.kept<TaskCardState>().card, card.id) != card.id;
+  TaskCardState& state = ui.kept<TaskCardState>();
+  const bool is_new = std::exchange(state.card, card.id) != card.id;
+  const bool has_hint = is_new && is_exercise(card) && state.title == card.title &&
+                        card.text.size() == state.paragraphs + 1 && card.text.back().item;
+  if (is_new) state.title = card.title;
+  state.paragraphs = card.text.size();
   if (is_new && is_exercise(card) && area.contains(vec(ImGui::GetIO().MousePos))) ui.hush();
   ScrolledColumn column(ui, "task_card", area, margin_of_task(room), is_exercise(card));
   if (!is_exercise(card)) ui.scroll_by_keys("round.scroll", area);
   const float text_end = lay_out_task(room, column, !card.verdict.empty());
   // Boxes that are ticked stay where they are.
-  if (!is_new || (is_exercise(card) && has_chosen(card) && card.verdict.empty())) return;
-  const bool has_hint =
-      is_exercise(card) && card.verdict.empty() && !card.text.empty() && card.text.back().item;
+  if (!is_new || (is_exercise(card) && has_chosen(card) && card.verdict.empty() && !has_hint)) return;
   const Rect* highlight = ui.find_region("card.highlight");  // a remote cannot scroll
   const float news = highlight != nullptr ? highlight->bottom() + 4 : text_end + kTaskGap;
   ImGui::SetScrollY(
