@@ -116,7 +116,7 @@ std::string refusal_of(const Frame& frame, const Command& command) {
 }
 
 std::vector<Command> commands_for_stroke(const Frame& frame, const Polyline& stroke,
-                                         const std::vector<Vec2>& at, float reach) {
+                                         const std::vector<Vec2>& at, float reach, bool may_partition) {
   const std::size_t count = frame.members.size();
   std::vector<bool> open(count * count, false);
   for (std::size_t i = 0; i < count; ++i) {
@@ -130,7 +130,7 @@ std::vector<Command> commands_for_stroke(const Frame& frame, const Polyline& str
   const Severed severed = sever(stroke, at, open, reach);
   std::vector<Command> commands;
   if (severed.links.empty()) return commands;
-  if (severed.groups.size() > frame.islands.size()) {
+  if (may_partition && severed.groups.size() > frame.islands.size()) {
     Command command = about(Command::Kind::Partition, raft::kNone);
     for (const std::vector<int>& group : severed.groups) {
       command.groups.emplace_back();

@@ -39,9 +39,9 @@ inline constexpr const char* kClientKey = "x";
 sim::Command next_put(const Frame& frame, raft::NodeId through);
 
 // The commands for a stroke across the stage: cuts of single links, or a partition if the stroke separates members.
-// `at[i]` is the position of frame.members[i].
+// `at[i]` is the position of frame.members[i]. Unless it `may_partition`, there are only cuts.
 std::vector<sim::Command> commands_for_stroke(const Frame& frame, const Polyline& stroke,
-                                              const std::vector<Vec2>& at, float reach);
+                                              const std::vector<Vec2>& at, float reach, bool may_partition = true);
 // Moves `member` from its island to another one. All other links stay as they are.
 sim::Command move_to_island(const Frame& frame, raft::NodeId member, std::size_t island);
 // Heals the border between two islands.

@@ -80,7 +80,10 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   // On a phone, the answers need the room of a clock that cannot run.
   if (is_exercise && ui.narrow() && bench_.chrome().card->still) sight.playback = sight.caption = false;
   // The marks of a question about logs need the caption's room until the clock runs.
-  if (is_exercise && ui.narrow() && bench_.chrome().card->grid && frame.event == 0) sight.caption = false;
+  if (is_exercise && ui.narrow() && bench_.chrome().card->grid && frame.event == 0) {
+    sight.caption = false;
+    sight.short_card = true;
+  }
   if (is_exercise && !sight.story) add_wanted_panels(sight, frame, selection);
   if (!is_about_runs(bench_.view())) {
     sight = {.settings = true,

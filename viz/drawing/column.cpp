@@ -47,7 +47,7 @@ Column::Entry Column::entry(std::string_view name, const Pen& pen, std::string_v
 MoreSign::MoreSign(Ui& ui, const Rect& child, Rgb ground) : ui_(ui), ground_(ground) {
   constexpr float kHeight = 26;
   if (ImGui::GetScrollY() >= ImGui::GetScrollMaxY() - 1) return;
-  sign_ = {child.center().x - kTouchTarget / 2, child.bottom() - kHeight, kTouchTarget, kHeight};
+  sign_ = {child.right() - kTouchTarget - 18, child.bottom() - kHeight, kTouchTarget, kHeight};
   const float reach = ui.narrow() ? kTouchTarget : kHeight;
   ui.set_each_alone(false);
   if (ui.item("card.more", {sign_.x, sign_.bottom() - reach, sign_.w, reach}).clicked)

@@ -231,7 +231,7 @@ void place_card(Layout& out, Rect& rest, float card, Sight& sight) {
     const bool has_moves = sight.fixed_card && sight.by_hand;
     const float bars = (sight.dock || has_moves ? kTransport : 0) + (asks ? 0 : kTransport);
     const float limit = std::max(most, rest.h - kLeastStage - bars);
-    out.card = rest.cut_bottom(std::clamp(card, sight.fixed_card ? most : 0.0F, limit));
+    out.card = rest.cut_bottom(std::clamp(card, sight.fixed_card && !sight.short_card ? most : 0.0F, limit));
     if (has_moves) out.suggestions = rest.cut_bottom(kNarrowSuggestions);
     // On a low phone the stage makes room for the tabs, which are the only way to the logs.
     if (sight.dock && rest.h >= kLeastStage + kTransport) out.tabs = rest.cut_bottom(kTouchTarget);

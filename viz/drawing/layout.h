@@ -35,6 +35,7 @@ struct Sight {
   bool caption = false;   // at the foot of the stage
   bool fixed_card =
       false;  // a narrow window gives every card the same height, so that the stage keeps its size
+  bool short_card = false;  // except this one, which may be lower
   float timeline_height = 0;  // px that the timeline asks for; 0: its usual height
   // Where a narrow window shows the stage. If it is a tab, either the stage or the dock is shown below the tabs.
   enum class NarrowStage : unsigned char { Above, OpenTab, ClosedTab } narrow_stage = NarrowStage::Above;

@@ -410,7 +410,6 @@ inline constexpr const char* kGalleryEmpty = "No matching lessons, scenarios or 
 
 // Empty states
 inline constexpr const char* kNoStory = "Nothing has happened yet.";
-inline constexpr const char* kStoryWaits = "The story begins when the question is answered.";
 inline constexpr const char* kNoMember =
     "Click a server, or press its number, to see its term, vote, log and timers. Drag across links to cut them. "
     "Right-click or long-press for more.";

@@ -230,7 +230,7 @@ void press_and_drag(Stage& stage, const Stage* logs, const Hovered& hovered, con
     click(stage, logs, hovered, commands);
   if (gesture.kind == Gesture::Kind::DrawCut) {
     for (sim::Command& command :
-         commands_for_stroke(stage.frame, gesture.stroke, places_for(stage, gesture.stroke), kCutReach)) {
+         commands_for_stroke(stage.frame, gesture.stroke, places_for(stage, gesture.stroke), kCutReach, stage.selection.offers(sim::Command::Kind::Partition))) {
       commands.act(std::move(command));
     }
   }

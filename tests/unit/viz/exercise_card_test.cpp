@@ -55,6 +55,22 @@ TEST_SUITE("the card of an exercise") {
     }
   }
 
+  TEST_CASE(
+      "where only cuts are allowed, a line between two pairs cuts their links, and Check points to Play") {
+    Screen student;
+    student.app().steer(cmd::OpenExercise{"split_vote", false});
+    student.draw(4);
+    const auto between = [&](const char* one, const char* other) {
+      return mix(student.region(one).center(), student.region(other).center(), 0.5F);
+    };
+    const Vec2 from = between("member.1", "member.4");
+    const Vec2 to = between("member.2", "member.3");
+    student.drag({mix(from, to, -0.2F), mix(from, to, 1.2F)});
+    EXPECT((student.frame().islands.size() == 2 && !student.app().notice().contains("not allowed")));
+    student.click("card.next");
+    EXPECT(student.sentence_in("card.verdict").contains("Press Play"));
+  }
+
   TEST_CASE("it lists the student's moves, but not the scenario's, and forgets one that is taken back") {
     Screen student;
     student.app().steer(cmd::OpenExercise{"stale_read", false});

@@ -104,6 +104,8 @@ void ExerciseActivity::show() {
   Card card = progress_.card();
   const Chrome& chrome = bench().chrome();
   card.is_uncounted = needs_id_;
+  if (progress_.lacks_goal() && !own().is_by_hand() && timeline().now_us() < own().scenario.end_us())
+    card.verdict += " Press Play to see what follows.";
   if (chrome.tries_draft) card.leave = "Back to editing";
   if (progress_.solved()) offer_what_follows(own(), chrome, card);
   if (own().has_rounds() && chrome.is_done(own().name) && !progress_.solved())
@@ -177,6 +179,7 @@ bool ExerciseActivity::is_overtaken() {
 }
 
 void ExerciseActivity::next() {
+  bench().notices().dismiss();  // the dialog for submitting would repeat it
   if (progress_.solved()) return navigator().open_next_exercise(own().name);
   if (progress_.is_settled()) return back();
   if (const auto picked = progress_.picked()) return choose(*picked);
@@ -188,6 +191,7 @@ void ExerciseActivity::next() {
 
 void ExerciseActivity::hint() {
   if (progress_.offers_submission()) {
+    bench().notices().dismiss();
     bench().selection().wanted_popup = "hand_in";
   } else {
     progress_.hint();
@@ -278,7 +282,8 @@ void ExerciseActivity::follow() {
 // The first caption, which would otherwise repeat the card's title.
 const char* ExerciseActivity::invitation() const {
   if (own().is_by_hand()) return "Click a server or a waiting message to make a move.";
-  if (!progress_.waits_for_answer()) return "Press Play to let the clock run.";
+  if (!progress_.waits_for_answer())
+    return bench().playback().playing() ? "The clock is running." : "Press Play to let the clock run.";
   if (own().indexes) return "Click an entry to choose its index.";
   if (has_servers_to_tick(own())) return "Click a server to choose it.";
   const bool plays = own().experiment.json.empty() && !own().states_answers();

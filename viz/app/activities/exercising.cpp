@@ -63,6 +63,8 @@ void Exercising::add_streak(Card& card) const {
   card.is_good = right > 0;
   for (std::size_t i = 0; i < card.choices.size(); ++i) {
     Mark& mark = card.choices[i].mark;
+    if (own_.several && own_.answers[i].right == true && mark == Mark::None)
+      card.choices[i].says += " (missed)";
     mark = own_.answers[i].right == true ? Mark::Right : mark == Mark::None ? Mark::None : Mark::Wrong;
   }
   if (solved()) return;
@@ -74,10 +76,6 @@ void Exercising::add_streak(Card& card) const {
 void Exercising::add_claim(Card& card) const {
   using Mark = Card::Choice::Mark;
   if (!solved()) card.button.clear();  // each move is judged
-  // A list of goals would look like further answers.
-  for (const Card::Goal& goal : std::exchange(card.goals, {}))
-    card.text.insert(std::ranges::find_if(card.text, &lab::Paragraph::item),
-                     lab::paragraph((goal.reached ? "Reached: " : "Goal: ") + goal.says + '.'));
   if (solved() && own_reason_.empty()) return;
   const Mark judged = solved() ? Mark::Right : Mark::Wrong;
   card.choices = {{!own_reason_.empty() ? judged
@@ -89,11 +87,9 @@ void Exercising::add_claim(Card& card) const {
 }
 
 std::string Exercising::question() const {
-  constexpr std::size_t kLongestHeadline = 140;  // bytes
   if (shows_reasons()) return own_.second_question;
   if (shows_answers()) return own_.question;
   if (repairs()) return "What should the rule be?";
-  if (own_.is_by_hand()) return own_.task.size() <= kLongestHeadline ? own_.task : own_.title;
   const std::size_t present = std::min(reached_, own_.goals.size() - 1);
   const std::string& says = own_.goals[present].says;
   return base::text("Goal",
@@ -107,8 +103,7 @@ Card Exercising::card() const {
   card.title = own_.title;
   card.question = question();
   // In an exercise by hand, the par would tell that it can be done.
-  if (card.question != own_.task)
-    card.text.push_back(lab::paragraph(own_.task + enough(own_.is_by_hand() ? 0 : own_.par)));
+  card.text.push_back(lab::paragraph(own_.task + enough(own_.is_by_hand() ? 0 : own_.par)));
   if (repairs()) {
     const lab::ChangeableRule& rule = classroom::rule_to_repair(own_);
     const std::string_view broken = lab::expression_in_force(rule, own_.scenario.cluster);

@@ -54,6 +54,8 @@ class Exercising {
 
   bool repairs() const { return own_.kind() == classroom::ExerciseKind::Repair; }
   bool solved() const { return judgement_ && judgement_->solved; }
+  // True if the last check has found that a goal is not reached.
+  bool lacks_goal() const { return judgement_ && !judgement_->solved && !all_reached(); }
   // True if this case takes no further answer. With rounds, each takes one.
   bool is_settled() const { return solved() || (own_.has_rounds() && judgement_); }
   // While true, messages that would answer the question are hidden, or the exercise's table replaces the logs.

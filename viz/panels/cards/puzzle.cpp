@@ -147,15 +147,17 @@ bool press_next_chip(Ui& ui, const Rect& box, const Words& which, bool is_listed
 
 // The student's last moves up to the present moment, in one line.
 void lay_out_exercise_moves(const DockRoom& room, Column& column) {
-  constexpr float kRoomForNext = 160;
+  const bool may_cut = room.selection.offers(sim::Command::Kind::Cut);
+  const float room_for_next = may_cut ? 256 : 160;
   const std::vector<std::string>& made = room.frame.students_moves;
-  const std::size_t in_sight = std::min<std::size_t>(made.size(), column.width >= 520 ? 2 : 1);
+  const std::size_t in_sight = std::min<std::size_t>(made.size(), column.width >= 540 ? 2 : 1);
   ChipFlow flow{column, height_of_chip(room)};
   for (std::size_t i = made.size() - in_sight; i < made.size(); ++i)
     add_chip(Chip::Made, i + 1, made[i], flow,
-             (column.width - kRoomForNext) / static_cast<float>(in_sight) - 60);
+             (column.width - room_for_next) / static_cast<float>(in_sight) - 60);
   if (!room.chrome.card->goals.back().reached)
-    add_chip(Chip::Later, made.size() + 1, "Click a server", flow);
+    add_chip(Chip::Later, made.size() + 1, may_cut ? "Click a server, or draw a cut" : "Click a server",
+             flow);
   flow.end_line();
 }
 

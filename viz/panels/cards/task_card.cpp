@@ -153,7 +153,7 @@ void lay_out_replies(const DockRoom& room, Column& column) {
   const Card& card = *room.chrome.card;
   if (card.puzzle) lay_out_puzzle(room, *card.puzzle, column);
   // The present goal is the headline. An exercise by hand has its moves in their own panel.
-  if (!card.goals.empty() && card.choices.empty()) {
+  if (!card.goals.empty() && (card.choices.empty() || room.frame.lists_moves)) {
     for (const Card::Goal& goal : card.goals) {
       const Words prefix = "Goal " + digits(static_cast<std::size_t>(&goal - card.goals.data()) + 1) + ": ";
       if (!card.question.contains(goal.says)) lay_out_goal(goal, column, prefix);

@@ -391,8 +391,7 @@ void draw_story(const Frame& frame, Selection& selection, CommandSink& commands,
   }
   y += draw_about(frame, ui, {x, y}, width);
   if (frame.story.empty()) {
-    const char* empty = selection.guide.asked ? text::kStoryWaits : text::kNoStory;
-    y += draw_wrapped(ui.list(), pen_of_why(ui), {x, y + 4}, width, empty) + 12;
+    y += draw_wrapped(ui.list(), pen_of_why(ui), {x, y + 4}, width, text::kNoStory) + 12;
   }
   StoryRows& rows = ui.kept<StoryRows>();
   const bool was_empty = rows.lines.empty();

@@ -29,9 +29,9 @@ constexpr std::array<const char*, 64> kWords{
     "pepper", "pine",   "plum",   "quartz", "raven",  "river",  "ruby",   "saffron", "silver", "thyme",
     "tulip",  "velvet", "walnut", "willow"};
 
-constexpr std::array kServerNames{"Ant", "Bat", "Bee", "Cat", "Cod", "Cow", "Doe",
+constexpr std::array kServerNames{"Ant", "Bat", "Bee", "Cat", "Cod", "Cow", "Ape",
                                   "Dog", "Eel", "Elk", "Emu", "Fox", "Gnu", "Hen",
-                                  "Jay", "Koi", "Owl", "Pig", "Pug", "Ram", "Yak"};
+                                  "Jay", "Koi", "Owl", "Pig", "Kit", "Ram", "Yak"};
 static_assert(kServerNames.size() >= sim::kMaxMembers);
 
 std::uint64_t hash(std::string_view exercise, std::string_view student) {
