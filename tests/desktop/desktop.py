@@ -128,7 +128,7 @@ def files_are_saved(desktop):
         desktop.click(f"exports.{word}")
         path = desktop.folder / name
         told = f"Saved {path.resolve()}"
-        desktop.until(f"{name} is told of", lambda s: s["view"]["notice"].split(". It has only this")[0] == told)
+        desktop.until(f"{name} is told of", lambda s: s["view"]["notice"].split(". It contains only this")[0] == told)
         return path
 
     diagram = saved("svg", "leader_crash.svg").read_text()

@@ -101,7 +101,7 @@ test('three exercises are solved and submitted by roles and names', async ({ ope
   // Each student has another variant, so try the answers in their order.
   const answer = async () => {
     const judged = button(/\((right|wrong)\)$/);
-    for (let at = 0; await button('Next task').count() === 0; at += 1) {
+    for (let at = 0; await button('Next item').count() === 0; at += 1) {
       await hurry();
       await card.getByRole('button').nth(at).focus();
       await page.keyboard.press('Enter');
@@ -109,10 +109,10 @@ test('three exercises are solved and submitted by roles and names', async ({ ope
     }
   };
   await answer();
-  await press('Next task');
+  await press('Next item');
   await card.getByRole('heading').filter({ hasNotText: 'The longest log' }).waitFor({ state: 'attached' });
   await answer();
-  await press('Next task');
+  await press('Next item');
   await hears('There are three servers and no leader.');
   for (const server of [/^S1:/, /^S2:/, /^S3:/]) await act(server, 'Time out');
   await press('Play time');

@@ -35,7 +35,7 @@ test('an exercise is done, handed in and graded', async ({ open, picture }) => {
   await lab.until('its term has grown', ({ frame, wanted }) =>
     frame.members.find(({ id }) => id === wanted).term >= 2, follower);
   await lab.press('h');
-  const card = await lab.until('it is solved', ({ view }) => view.card?.button === 'Next task' && view.card);
+  const card = await lab.until('it is solved', ({ view }) => view.card?.button === 'Next item' && view.card);
   assert.ok(card);
   await picture(lab, 'page-exercise-solved');
   await lab.click('card.hint');
@@ -55,7 +55,7 @@ test('an exercise is done, handed in and graded', async ({ open, picture }) => {
   await lab.page.reload();
   await lab.ready();
   await lab.until('it is solved still, and nobody is asked again', ({ view }) =>
-    view.card?.button === 'Next task' && view.settled && !view.popup && !view.notice);
+    view.card?.button === 'Next item' && view.settled && !view.popup && !view.notice);
   await lab.press('g');
   await lab.until('it is still known', ({ regions }) => regions['exercise.returning_server']);
   await picture(lab, 'page-exercise-done');
@@ -92,7 +92,7 @@ test('two tabs share one student, and an idle one shows what the other has won',
     await first.click('card.move');
     await first.click(`card.move.${move}.S1`);
   }
-  await shows(second, 'Turns won without Show me: 1 of 10');
+  await shows(second, 'Challenges solved without Show me: 1 of 10');
   const coming = second.page.waitForEvent('download');
   await second.click('hand_in.file');
   const { student, turns } = JSON.parse(readFileSync(await (await coming).path(), 'utf8'));
@@ -100,7 +100,7 @@ test('two tabs share one student, and an idle one shows what the other has won',
 
   await second.click('hand_in.close');
   await enterId(second, 'dee');
-  await shows(second, 'Turns won without Show me: 0 of 10');
+  await shows(second, 'Challenges solved without Show me: 0 of 10');
   await first.until('the round begins again', ({ view }) => view.notice?.includes('changed to dee'));
 });
 

@@ -20,7 +20,7 @@ test('a search is cancelled, and the next one finds two leaders on a new branch'
   const started = lab.page.waitForEvent('worker');
   await lab.click('card.choice.0');
   const ended = (await started).waitForEvent('close');
-  await card(lab, 'the search runs', '^Any rule');
+  await card(lab, 'the search runs', '^Any safety violation');
   await lab.click('card.back');
   await ended;
 

@@ -107,7 +107,7 @@ test('an assignment is made, done by three students, and graded', async ({ open,
   await ada.until('the moment',
     ({ view, frame }) => view.card?.title === 'Stop and think' && frame.time_us === 100_000);
   await ada.click('card.next');
-  await ada.until('the end', ({ view }) => view.card?.button === 'Next task');
+  await ada.until('the end', ({ view }) => view.card?.button === 'Next item');
   await ada.click('card.next');
   await enterId(ada, 'ada');
   assert.match(await answerTable(ada, elected), /^Right/);

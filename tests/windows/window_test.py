@@ -148,7 +148,7 @@ def test_an_exercise_is_solved_submitted_and_graded_on_linux(open_window, cli):
     screen.click("offer.isolate")
     screen.until("its term has grown", lambda s: driver.member_of(s, follower)["term"] >= 2)
     screen.key("h")
-    screen.until("it is solved", lambda s: s["view"]["card"]["button"] == "Next task")
+    screen.until("it is solved", lambda s: s["view"]["card"]["button"] == "Next item")
     screen.look("exercise")
     screen.click("card.hint")
     screen.click("hand_in.file")

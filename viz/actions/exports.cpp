@@ -54,12 +54,12 @@ std::string whole_branch(const lab::Timeline& timeline) {
 
 std::string other_branches_note(const lab::Timeline& timeline, char compared_run) {
   if (compared_run != 0)
-    return std::string(". It has only run ") + compared_run +
+    return std::string(". It contains only run ") + compared_run +
            ". For the other run, select it in Compare first.";
   const std::size_t count = timeline.branches().size();
   if (count < 2) return "";
-  return ". It has only this branch of " + std::to_string(count) +
-         ". Save \"Everything\" to keep the others.";
+  return ". It contains only this branch out of " + std::to_string(count) +
+         ". Use \"Save workspace\" to keep the others.";
 }
 
 }  // namespace raftarium::viz

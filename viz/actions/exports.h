@@ -27,14 +27,13 @@ inline constexpr std::array<ExportChoice, 10> kExports = {{
     {"film", "Image or video …", ""},  // Host::film
     {"svg", "Sequence diagram (SVG)", ".svg"},
     {"markdown", "Story (Markdown)", ".md"},
-    {"session", "This branch, to reopen (JSON)", ".json"},
+    {"session", "Save this branch (JSON)", ".json"},
     {"chart", "Chart (SVG)", ".svg", View::Measure},
     {"csv", "Every run (CSV)", ".csv", View::Measure},
     {"figures", "Figures (JSON)", ".json", View::Measure},
-    {"experiment", "Experiment, to run again (JSON)", ".experiment.json", View::Measure},
+    {"experiment", "Save experiment (JSON)", ".experiment.json", View::Measure},
     {"table", "Table (text)", ".txt", View::Logs},
-    {"branches", "Everything, to reopen (JSON)", ".branches.json", View::Watch,
-     true},  // a lab::KeptSession
+    {"branches", "Save workspace (JSON)", ".branches.json", View::Watch, true},  // a lab::KeptSession
 }};
 
 // Exports the current branch up to the position; for a diagram, the visible stretch of time, or all moves. Returns an

@@ -272,7 +272,7 @@ void DocumentFiles::quit() {
         {"Save your changes to " + record.name() + "?",
          others +
              (record.is_stored
-                  ? "Without saving, the file stays as it is, and its changes are kept only as a session."
+                  ? "If you do not save, the file stays as it is, and your changes are kept only as a session."
                   : "This document cannot be stored as a session, so its changes may be lost."),
          {{"save", "Save", {FileCommand::Kind::Save, true}}, unsaved}});
   }

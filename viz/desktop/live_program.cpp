@@ -99,7 +99,7 @@ class LiveProgram : public RunSource {
     if (!run->error().empty()) return base::Error{run->error()};
     if (agree_before(run->recording(), recording(), time_us)) return run;
     return base::Error{
-        "The program does not repeat its run. `raftarium check --seed 1` says where it differs."};
+        "The program is not deterministic. `raftarium check --seed 1` says where it differs."};
   }
 
   check::Setup setup_;

@@ -35,7 +35,7 @@ base::Status open_files(App& app, const std::vector<std::string>& names,
   std::error_code error;
   const bool several = names.size() > 1 || std::filesystem::is_directory(names.front(), error);
   base::Status opened =
-      several ? base::Error{"no logs of Raft are in these files"} : open_file_or_link(app, names.front());
+      several ? base::Error{"these files contain no Raft logs"} : open_file_or_link(app, names.front());
   if (opened || names.front() == "-" || is_any_link(names.front())) return opened;
   auto follower = std::make_unique<Follower>(names, news);
   if (several && !follower->complaints().empty()) opened = base::Error{follower->complaints().back()};

@@ -190,10 +190,11 @@ class Servers : public StatusPanel {
       return ui.button(place, {its_name, label, tooltip, "", Icon::None, style, enabled && !busy});
     };
     if (button("server.crash", "Crash " + name(server),
-               "Ends its process at once, as kill -9 does. It stays down.", Button::Style::Danger, up))
+               "Kills the server's process, like kill -9. The server stays down.", Button::Style::Danger,
+               up))
       watch_.ask([id](const LocalCluster& cluster) { return cluster.crash(id); });
-    const char* pausing = paused ? "Its process continues where it was paused."
-                                 : "Freezes its process, which does not notice.";
+    const char* pausing = paused ? "Resumes the server's process where it was paused."
+                                 : "Freezes the server's process. The process does not notice the pause.";
     if (button("server.pause", paused ? "Resume" : "Pause", pausing, Button::Style::Plain, up)) {
       watch_.ask([id, paused](const LocalCluster& cluster) {
         return paused ? cluster.go_on(id) : cluster.pause(id);

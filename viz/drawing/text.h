@@ -22,8 +22,7 @@ inline constexpr const char* kDone = "Done";
 inline constexpr const char* kTimeRuns = "Running …";
 inline constexpr const char* kLeaveLesson = "Exit lesson";
 inline constexpr const char* kLeaveLessonTip = "Ends the lesson. You keep this cluster, with all panels.";
-inline constexpr const char* kLessonLeft =
-    "You left the lesson. It is in the gallery whenever you want it.";
+inline constexpr const char* kLessonLeft = "You left the lesson. You can open it again from the gallery.";
 inline constexpr const char* kBackToLesson = "Resume lesson";
 inline constexpr const char* kDetour =
     "You have left the lesson's path, so try whatever you like. Resuming restarts this step.";
@@ -38,7 +37,7 @@ inline constexpr const char* kCheck = "Check";
 inline constexpr const char* kStartAgain = "Start over";
 inline constexpr const char* kLeaveExercise = "Exit exercise";
 inline constexpr const char* kNextExercise = "Next exercise";
-inline constexpr const char* kNextTask = "Next task";
+inline constexpr const char* kNextTask = "Next item";
 inline constexpr const char* kSubmit = "Submit …";
 inline constexpr const char* kPreparingRun = "Preparing the run …";
 inline constexpr const char* kWaitAndSee = "Let's see.";
@@ -59,7 +58,7 @@ inline constexpr const char* kShowMe = "Show me";
 inline constexpr const char* kEnough = "Close";
 inline constexpr const char* kBreakThis = "Break this";
 inline constexpr const char* kBreakThisTip =
-    "Searches for faults that violate a safety property or reach your goal, starting from this moment.";
+    "Searches for faults that violate a safety property or reach your goal, starting from the current state.";
 inline constexpr const char* kWhatShallHappen =
     "Choose a goal. The search tries faults from this moment on until one sequence reaches it.";
 inline constexpr const char* kOwnGoal = "or type a goal: x=5 is lost";
@@ -83,22 +82,22 @@ inline constexpr const char* kLinkWithWork = "It contains your submission.";
 inline constexpr const char* kForNobody = "Try without an ID";
 inline constexpr const char* kForNobodyTip = "Without an ID, you cannot submit your work.";
 inline constexpr const char* kSolvedByNobody =
-    "You have solved exercises without an ID. Those that are the same for all students are kept. Solve the others "
-    "again in your own variant.";
+    "You have solved exercises without an ID. Exercises that are the same for all students still count. "
+    "Solve the others again in your own variant.";
 inline constexpr const char* kNotCounted = "Not counted without an ID";
 inline constexpr const char* kEnterId = "Enter ID";
 inline constexpr const char* kOnlyFirstCounts = "In this assignment, only your first answer counts.";
 inline constexpr const char* kPracticeInAssignment =
-    "In this assignment, this is practice, and earns no point.";
+    "In this assignment, this exercise is ungraded practice.";
 inline constexpr const char* kFirstWasWrong = "Your first answer was wrong, so this is practice now.";
-inline constexpr const char* kNotAtFirst = "This was not the first answer, so it earns no point.";
+inline constexpr const char* kNotAtFirst = "This was not your first answer, so it earns no point.";
 inline constexpr const char* kOnlyPractice = "You have solved this already, so this is practice.";
 inline constexpr const char* kAnsweredElsewhere =
-    "You have answered this in another window. Here is what follows.";
+    "You already answered this in another window. This window now continues from there.";
 inline constexpr const char* kNextCase = "Next case";
 inline constexpr const char* kPlayAs = "Play as this server";
-inline constexpr const char* kPlayAsTip = "See only what it knows, and make its decisions.";
-inline constexpr const char* kDecideFirst = "Time goes on when you have decided.";
+inline constexpr const char* kPlayAsTip = "See only what this server knows, and make its decisions.";
+inline constexpr const char* kDecideFirst = "The simulation is paused until you decide.";
 inline constexpr const char* kNoneSolved = "You have not solved an exercise yet.";
 inline constexpr const char* kGiveToTeacher =
     "Send the file or the link to your teacher. Nothing is uploaded automatically.";
@@ -110,14 +109,15 @@ inline constexpr const char* kStepBack =
 inline constexpr const char* kPlay = "Play.";
 inline constexpr const char* kPause = "Pause.";
 inline constexpr const char* kStep =
-    "Step forward to the next change. Heartbeats and lost messages are passed over; > and < step by single events.";
+    "Step forward to the next change. Heartbeats and lost messages are skipped. Press > or < to step one "
+    "event at a time.";
 inline constexpr const char* kNextMark = "Runs until the next leader is elected or the next entry commits.";
 inline constexpr const char* kLastMark = "Go back to the last election, commit or violation.";
 inline constexpr const char* kToEnd = "Go to the end of what has been simulated on this branch.";
-inline constexpr const char* kSlower = "Slower: more real time for each virtual second.";
-inline constexpr const char* kFaster = "Faster: less real time for each virtual second.";
+inline constexpr const char* kSlower = "Slower: more real time for each simulated second.";
+inline constexpr const char* kFaster = "Faster: less real time for each simulated second.";
 inline constexpr const char* kSpeed =
-    "Speed. Auto follows the events. At 1/5×, a simulated second takes five real ones.";
+    "Playback speed. Auto adapts the speed to what is happening. At 1/5×, a simulated second takes five real ones.";
 
 // Top bar
 inline constexpr const char* kScenario =
@@ -134,7 +134,7 @@ inline constexpr const char* kShare =
 inline constexpr const char* kExportSvg = "Save the visible part of the diagram as an SVG image.";
 inline constexpr const char* kHelp = "Keyboard shortcuts, gestures and symbols.";
 inline constexpr const char* kMore = "More commands.";
-inline constexpr const char* kFindAction = "Search all commands, and everything else.";
+inline constexpr const char* kFindAction = "Search for any command, setting or scenario.";
 inline constexpr const char* kAskAboutRaft = "Type a question to find the closest ones.";
 inline constexpr const char* kAskAnything = "Ask about Raft, in your own words";
 inline constexpr const char* kSearchCommands = "Search commands, or ask about Raft";
@@ -159,8 +159,8 @@ inline constexpr const char* kTransfer =
 inline constexpr const char* kPropose =
     "A client sends a write to this server. A follower redirects it or, in etcd's dialect, forwards it.";
 inline constexpr const char* kHealAll = "Restores every link, in both directions.";
-inline constexpr const char* kUndo = "Takes back your last edit, in any view.";
-inline constexpr const char* kRedo = "Repeats the edit that you took back.";
+inline constexpr const char* kUndo = "Undoes your last edit, in any view.";
+inline constexpr const char* kRedo = "Redoes the edit that you undid.";
 inline constexpr const char* kCutLink =
     "Cuts this direction of the link, so its messages are lost. The reverse direction is not affected.";
 inline constexpr const char* kHealLink = "Restores this direction of the link.";
@@ -171,7 +171,7 @@ inline constexpr const char* kClient =
 // Acts on a disk
 inline constexpr const char* kSlowDisk =
     "Every fsync takes 200 ms. The server still receives messages, but replies that depend on the disk wait.";
-inline constexpr const char* kQuickDisk = "fsync takes no time again.";
+inline constexpr const char* kQuickDisk = "Makes fsync instant again.";
 inline constexpr const char* kFullDisk =
     "The disk has no space left. The server stops at its next write; its log can still be read.";
 inline constexpr const char* kFreeDisk = "Frees disk space. Then restart the server.";
@@ -199,13 +199,13 @@ inline constexpr const char* kDamage =
 inline constexpr const char* kLoseSector =
     "Zeroes the 512-byte sector in the middle of this record. The corruption shows only when the WAL is read.";
 inline constexpr const char* kFlakyDisk =
-    "5 % of writes are short, 5 % find no space, 5 % of reads fail, and 5 % of fsyncs lie.";
+    "5 % of writes are short, 5 % fail with a full disk, 5 % of reads fail, and 5 % of fsyncs lie.";
 inline constexpr const char* kSteadyDisk = "Turns these random faults off.";
 inline constexpr const char* kSyncsFail =
     "5 % of fsyncs fail. The data may not be durable, so the server stops.";
 inline constexpr const char* kWritesFail = "5 % of writes fail, and the server stops.";
 inline constexpr const char* kReadsFail = "5 % of reads fail.";
-inline constexpr const char* kNoRoomSometimes = "5 % of writes find no space.";
+inline constexpr const char* kNoRoomSometimes = "5 % of writes fail as if the disk were full.";
 inline constexpr const char* kShortWrites = "5 % of writes store only part of their data.";
 inline constexpr const char* kSomeSyncsLie =
     "5 % of fsyncs report success without making the data durable.";
@@ -215,7 +215,7 @@ inline constexpr const char* kSectorsLost =
     "5 % of reads find a zeroed sector. The corruption is permanent.";
 inline constexpr const char* kNotByChance = "Turns this random fault off.";
 inline constexpr const char* kFailRead = "The next read fails.";
-inline constexpr const char* kNoRoomOnce = "The next write finds no space.";
+inline constexpr const char* kNoRoomOnce = "The next write fails as if the disk were full.";
 inline constexpr const char* kShortWriteOnce = "The next write stores only part of its data.";
 inline constexpr const char* kLyingSyncOnce =
     "The next fsync reports success without making the data durable.";
@@ -267,7 +267,7 @@ inline constexpr const char* kStorm =
     "A hundred requests, one every 5 ms on average, without waiting for replies.";
 inline constexpr const char* kPutFenced =
     "A write with a fencing token: the store rejects it if that key has changed in the meantime.";
-inline constexpr const char* kAsk = "Send a client request: a write, a read, or a load of many.";
+inline constexpr const char* kAsk = "Send a client request: a write, a read, or a whole workload.";
 inline constexpr const char* kDiskMenu = "Disk faults and settings.";
 inline constexpr const char* kClockMenu = "Clock faults, and a slow or stalling process.";
 
@@ -287,7 +287,7 @@ inline constexpr const char* kShowStores = "Compare the data on all servers.";
 inline constexpr const char* kNoStores = "All stores are empty. They fill when a client writes a value.";
 inline constexpr const char* kNotKept = "not kept";
 inline constexpr const char* kNotKeptLong =
-    "There was too much data, so only what came after this moment was kept.";
+    "There was too much data, so only the data after this point was kept.";
 inline constexpr const char* kProperties = "Explains each safety property, with its source.";
 inline constexpr const char* kToViolation = "Go to the event that violated the property.";
 inline constexpr const char* kRules =
@@ -307,7 +307,8 @@ inline constexpr const char* kRemoveMember =
 inline constexpr const char* kReplace =
     "Replaces the server in one change, by joint consensus. Until the change ends, decisions need a majority of "
     "both the old and the new configuration (§4.3).";
-inline constexpr const char* kStayJoint = "The same, but the joint configuration stays until you leave it.";
+inline constexpr const char* kStayJoint =
+    "Replaces the server by joint consensus, and stays in the joint configuration until you leave it.";
 inline constexpr const char* kAddServerTip =
     "A spare or a new server joins as a learner, catches up and becomes a voter.";
 inline constexpr const char* kRemoveServerTip =
@@ -325,7 +326,8 @@ inline constexpr const char* kLossyLink = "30 % of messages are lost.";
 inline constexpr const char* kLosslessLink = "Turns random loss off.";
 inline constexpr const char* kTwiceLink = "30 % of messages are delivered twice.";
 inline constexpr const char* kOnceLink = "Turns duplication off.";
-inline constexpr const char* kReplayLink = "With 30 % of messages, an older message is delivered again.";
+inline constexpr const char* kReplayLink =
+    "For each message, there is a 30 % chance that an older message is delivered again.";
 inline constexpr const char* kNothingOldLink = "Old messages are no longer delivered again.";
 inline constexpr const char* kClogLink =
     "Holds messages at the receiving end, as a full buffer would. Nothing is lost.";
@@ -392,19 +394,21 @@ inline constexpr const char* kGallery = "Drop a scenario file or a cluster's log
 inline constexpr const char* kMakingSet = "Click lessons and exercises in the order you want.";
 inline constexpr const char* kAssignment = "Assignment";
 inline constexpr const char* kAboutAssignment =
-    "Each task runs on a simulated Raft cluster. When you have finished, submit your work as a file or a link.";
+    "Everything here runs on a simulated Raft cluster. When you finish, submit your work as a file or a link.";
 inline constexpr const char* kAboutTurns =
-    "Each turn earns a point if you win it before you press Show me. At the end, submit your work.";
+    "Each challenge earns a point if you solve it without Show me. At the end, submit your work.";
 inline constexpr const char* kTurnsTip =
-    "Click to change: turns are practice, or each one earns a point if it is won without Show me.";
+    "Click to choose whether challenges are graded. A graded challenge earns a point if the student solves "
+    "it without Show me.";
 inline constexpr const char* kAboutReading =
-    "Each task runs on a simulated Raft cluster. There is nothing to submit.";
+    "Everything here runs on a simulated Raft cluster. There is nothing to submit.";
 inline constexpr const char* kWholeGallery = "Shows all lessons, scenarios and exercises.";
 inline constexpr const char* kSetTitle = "Title, such as Week 3";
 inline constexpr const char* kSetId = "Student ID, such as Canvas login";
 inline constexpr const char* kCountingTip =
-    "For questions that stay the same. Click to change: only the first answer counts, or any retry does too.";
-inline constexpr const char* kSetHint = "Back to the tasks that your teacher chose.";
+    "Click to choose whether only the first answer counts, or retries count too. This applies to questions "
+    "that stay the same on a retry.";
+inline constexpr const char* kSetHint = "Back to your assignment.";
 inline constexpr const char* kGallerySearch = "Search";
 inline constexpr const char* kGalleryEmpty = "No matching lessons, scenarios or exercises.";
 

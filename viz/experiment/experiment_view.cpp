@@ -18,7 +18,7 @@ std::string add_rows_of_b(const lab::Scenario& b, measure::Experiment& experimen
   const sim::WorldConfig& cluster = experiment.scenario.cluster;
   other.seed = cluster.seed;  // every run has its own
   const std::vector<std::string> changes = changes_between(cluster, other);
-  if (changes.empty()) return "B has no row, because its settings are those of A.";
+  if (changes.empty()) return "B has no row, because it has the same settings as A.";
   std::vector<measure::Variant> own = std::exchange(experiment.variants, {});
   const bool is_plain = own.empty();
   if (is_plain) own.emplace_back();
@@ -45,7 +45,7 @@ std::string add_rows_of_b(const lab::Scenario& b, measure::Experiment& experimen
       lab::has_same_script(lab::with_cluster(b, cluster), lab::with_cluster(experiment.scenario, cluster));
   return acts_alike || !measure::plays_actions(experiment.question)
              ? ""
-             : "The rows of B play the actions of A, not its own.";
+             : "B's rows use A's actions instead of B's.";
 }
 
 }  // namespace
@@ -149,7 +149,7 @@ void ExperimentView::draw_refusal(const QuestionRoom& room, const Rect& area) co
   const float height =
       draw_wrapped(ui.list(), ui.medium(type::kLarge, ui.theme().warning), area.min(), area.w, words);
   ui.region("experiment.refusal", {area.x, area.y, area.w, height});
-  const char* label = "Ask the usual question";
+  const char* label = "Use default question";
   if (ui.button({area.x, area.y + height + 12, ui.button_width(label), room.control()},
                 {"experiment.reset", label, "", ""}))
     room.commands.steer(cmd::SetQuestion{});

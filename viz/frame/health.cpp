@@ -77,7 +77,7 @@ Words in_words(const sim::DiskSettings& disk) {
   };
   if (disk.syncs_lie)
     say("Its disk lies: it reports every fsync as successful, but makes nothing durable.");
-  if (disk.full) say("Its disk is full: no write finds space.");
+  if (disk.full) say("Its disk is full: every write fails.");
   Words seldom;
   for (const sim::DiskChance& chance : sim::kDiskChances) {
     const std::uint32_t per_million = disk.*chance.per_million;

@@ -89,7 +89,7 @@ Words fate_of_minority(const Frame& frame, const MemberView& leader, const Words
   if (!counted_by(frame, leader).decides())
     return reached + "steps down when it checks its quorum " + when + ".";
   return reached + "commits nothing. Its quorum check " + when +
-         " still counts servers that it heard from earlier; the one after that does not.";
+         " still counts servers that it heard from earlier, but the following check does not.";
 }
 
 }  // namespace raftarium::viz

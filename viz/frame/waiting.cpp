@@ -46,7 +46,7 @@ std::string label_of_client_message(const sim::World& world, const sim::Request&
   } else {
     label = !request.succeeded                           ? "failed"
             : request.kind == sim::Request::Kind::Delete ? "deleted"
-                                                         : "saved " + pair;
+                                                         : "ack " + pair;
   }
   label = kept_without_padding(base::one_line(label));
   return label.size() <= kLongest ? label : std::string(base::beginning(label, kLongest)) + " …";

@@ -119,13 +119,14 @@ class Incident : public GrowingIncident, private PanelSet {
     if (reproduction_ && *reproduction_ && (*reproduction_)->mended) {
       const std::string& remedy = (*reproduction_)->remedy;
       const std::string label = "With " + remedy.substr(0, remedy.find(" that"));
-      if (press(
-              {"incident.mended", label, "The same faults, with the remedy: fewer leaders step down.", ""}))
+      if (press({"incident.mended", label,
+                 "Replays the same faults with the fix, so that fewer leaders step down.", ""}))
         result_.scenario = *(*reproduction_)->mended;
     }
     if (press(
             {"incident.reproduce", "Reproduce",
-             "Plays it again in the laboratory: the same size, settings and faults, and the same leaders.",
+             "Reproduces the incident in the laboratory, with the same cluster size, settings and faults, and "
+             "the same leaders.",
              "", Icon::None, Button::Style::Primary})) {
       if (!reproduction_) reproduction_ = reproduce(account());
       if (*reproduction_) {

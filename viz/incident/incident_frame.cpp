@@ -198,7 +198,7 @@ class IncidentFrameBuilder {
       words += (vote.granted ? " grants its " : " denies its ") + kind + " to " + name(vote.to) + term;
     }
     return words + (lost            ? ", but the message is lost."
-                    : !vote.arrives ? ". No line says that it arrived."
+                    : !vote.arrives ? ". No log line shows that it arrived."
                                     : ".");
   }
 
@@ -242,7 +242,7 @@ class IncidentFrameBuilder {
     }
     const std::string label = base::listed(all);
     const char* how =
-        ". No line says so by itself: it is inferred from the connection errors that the servers report.";
+        ". No log line states this directly: it is inferred from the connection errors that the servers report.";
     annotate({TargetKind::Partition}, "cut", label + how, says).label = label;
   }
 

@@ -8,8 +8,8 @@ namespace {
 
 constexpr const char* kNoLineYet = "Select a sentence to see the log line behind it.";
 constexpr const char* kInferred =
-    "No line says this by itself: it is inferred from what the servers say around it.";
-constexpr const char* kBetween = "No line says anything new at this moment.";
+    "No log line states this directly: it is inferred from what the servers logged around that time.";
+constexpr const char* kBetween = "The logs show nothing new at this moment.";
 
 }  // namespace
 

@@ -58,7 +58,7 @@ void explain_rejections(Reasons& out, const std::vector<tables::Ballot>& ballots
       if (!ballots[voter].granted && ballots[voter].why == ballot.why) voters.push_back(voter);
     }
     if (voters.front() != first) continue;
-    out.detail(base::text(ballot.certain ? "Not from " : "Perhaps not from ",
+    out.detail(base::text(ballot.certain ? "No vote from " : "Possibly no vote from ",
                           out.room.draft.table().names(voters), voters.size() == 1 ? ": " : ". For each, ",
                           ballot.why, '.'));
   }

@@ -242,7 +242,7 @@ float LogEditor::draw_tools(const EditorRoom& room, const Rect& area) {
     if (press(example.name, example.label, "An example from the Raft paper."))
       room.report(pasted_.paste(example.link, draft_));
   }
-  if (press("take", "Logs of this moment", "Take the logs of the cluster in Watch."))
+  if (press("take", "Logs of this moment", "Copy the logs from the cluster in the Watch view."))
     room.commands.steer(cmd::TakeLogs{});
   const Vec2 below{area.x, flow.bottom() + 14};
   return below.y - area.y +

@@ -130,5 +130,5 @@ export class Logs {
 
 function tooLarge(bytes) {
   const gigabytes = (count) => `${(count / 2 ** 30).toFixed(1)} GB`;
-  return `These logs have ${gigabytes(bytes)}, but the page reads at most ${gigabytes(maxBytes)}. ${elsewhere}`;
+  return `These logs total ${gigabytes(bytes)}, but the page reads at most ${gigabytes(maxBytes)}. ${elsewhere}`;
 }

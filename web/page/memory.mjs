@@ -40,7 +40,7 @@ export function threat() {
   } catch {
     return ''; // remember() reports it
   }
-  return navigator.vendor.startsWith('Apple') ? 'This browser forgets a page after seven days without a visit' : '';
+  return navigator.vendor.startsWith('Apple') ? 'This browser deletes your work after seven days without a visit' : '';
 }
 
 // An undefined value deletes the text. Returns what prevented it, as a sentence's beginning, or an empty text.

@@ -276,7 +276,7 @@ TEST_CASE("check refuses a false claim, a start that never comes, and a saved ru
            root.erase("solution");
            root.erase("par");
            root["impossible"] = "It is on two servers.";
-         })).contains("called impossible, but the goal can be reached in"));
+         })).contains("marked as impossible, but the goal can be reached in"));
   EXPECT(complaint(edited(lost, [](json::Json& root) {
            root["scenario"]["actions"].erase(2);
          })).contains("start"));

@@ -160,20 +160,20 @@ TEST_SUITE("the open board") {
   TEST_CASE("the caption that stays after a move tells of an overwrite, and of why a move is left out") {
     const auto last_caption = [](const char* moves) { return on_board(moves).variant.steps.back().says; };
     EXPECT(last_caption("isolate.S1-put.S1-timeout.S2-heal.S1-put.S2") ==
-           "S1 replaces x = 1 with y = 2. The client is told that y = 2 is saved.");
+           "S1 replaces x = 1 with y = 2. The write y = 2 is acknowledged.");
     EXPECT(last_caption("put.S2") == "The move “Write at S2” is left out, because S2 is not a leader.");
   }
 
   TEST_CASE("a win names the write, and later moves are dropped") {
     const Attack attack = on_board("isolate.S1-put.S1-timeout.S2-crash.S3", "invent-commit");
     EXPECT(attack.moves.size() == 3);
-    EXPECT(has_caption(attack, "S2 now leads without x = 1, although a client was told that it is saved."));
+    EXPECT(has_caption(attack, "S2 now leads without x = 1, although that write was acknowledged."));
   }
 
   TEST_CASE("a win is played on if a repaired cluster and one more write erase the last copy") {
     const Attack attack = on_board("isolate.S3-put.S1-crash.S1-heal.S3-timeout.S3", "invent-better-log");
     EXPECT(attack.variant.steps.back().says ==
-           "A client was told that x = 1 is saved, and now no server has it.");
+           "The write x = 1 was acknowledged, but now no server has it.");
   }
 
   TEST_CASE("a win is played on to a read if a server holds on to the write") {
@@ -181,7 +181,8 @@ TEST_SUITE("the open board") {
     EXPECT(has_caption(attack, "S2 replaces x = 1 with y = 2."));
     EXPECT(
         attack.variant.steps.back().says ==
-        "A client was told that x = 1 is saved. Now it reads x from the leader, S3, and is told that there is no x.");
+        "The write x = 1 was acknowledged. Now a client reads x from the leader, S3, and is told that there is "
+        "no x.");
     const sim::World world = world_after(attack);
     const sim::Request& read = world.requests()[world.requests().size() - 1];
     EXPECT((read.is_read() && read.mode == member::ReadMode::Linearizable && !read.found));
@@ -205,7 +206,7 @@ TEST_SUITE("the open board") {
     };
     const std::string moves = "&moves=isolate.S1-put.S1-timeout.S3";
     const PlayedAnswer right = played("on=invent-commit" + moves);
-    EXPECT(right.rule_effect == "It first changes move 2. No client was told that x = 1 is saved.");
+    EXPECT(right.rule_effect == "The rule first affects move 2. The write x = 1 was never acknowledged.");
     EXPECT(to_link(open_board(), right.position) == "&on=invent-commit" + moves);
     EXPECT_FALSE(played("on=invent-disk" + moves).position.on.has_value());
     EXPECT(played("on=invent-better-log&moves=drop.S1.S3-put.S1-timeout.S3")

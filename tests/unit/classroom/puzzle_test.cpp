@@ -418,8 +418,9 @@ TEST_SUITE("the reader's turn") {
     EXPECT(mistakes_of_turn(turn(of_s2)) == "");
     const std::string other_hole =
         mistakes_of_turn(turn("(" + of_s2 + ") or (S3.role == candidate and S3.minority)"));
-    EXPECT_MESSAGE(other_hole.contains("another line reaches the goal: Isolate S3, Time out S3"),
-                   other_hole);
+    EXPECT_MESSAGE(
+        other_hole.contains("another sequence of moves reaches the goal: Isolate S3, Time out S3"),
+        other_hole);
     const std::string same = mistakes_of_turn(turn(of_s2), R"("set": "wins_election=paper",
         "steps": [{ "until": "S2.role == candidate", "say": "It waits.", "check": "leaders == 1" }])");
     EXPECT_MESSAGE(same.contains("has the settings of the right option"), same);

@@ -32,7 +32,7 @@ struct Student : Screen {
     const bool is_built_in = classroom::find_exercise(view("scenario")) != nullptr;
     return has("card.verdict") && has("card.next") &&
            (words_in("card.next").starts_with(is_built_in ? "Next exercise\n" : "Submit") ||
-            words_in("card.next").starts_with("Next task\n"));
+            words_in("card.next").starts_with("Next item\n"));
   }
   // Solves "returning_server" by deposing a leader. Returns when the program has noticed, while time runs or event by
   // event.

@@ -155,7 +155,7 @@ TEST_SUITE("be the server") {
       EXPECT(ada.reads("This mistake did no harm this time."));
       EXPECT(ada.reads("so it did not rely on your copy. You applied no entry"));
       for (const std::string& fault : text_faults(ada.screen.written())) EXPECT_MESSAGE(false, fault);
-      ada.screen.use("See a run that it breaks");
+      ada.screen.use("Show a counterexample");
       device.answer_search(ada.screen);
       ada.screen.play_on();
       EXPECT(ada.reads("This is another run"));
@@ -193,7 +193,7 @@ TEST_SUITE("be the server") {
     }
     first.screen.take_over();
     first.decide(trap, trap.right);
-    EXPECT(first.screen.app().notice().starts_with("You have answered this in another window"));
+    EXPECT(first.screen.app().notice().starts_with("You already answered this in another window"));
     EXPECT(device.grades(first.screen, "?set=play_elections").grades.at(0).says.contains("Missed"));
     first.press("card.leave");
     EXPECT(first.screen.view("scenario") == "new_cluster");
@@ -246,7 +246,7 @@ TEST_SUITE("be the server") {
     screen.use("Your term is now: 1");
     screen.use("Your vote: Reject");
     screen.use("Decide");
-    EXPECT(screen.read(Area::Card).contains("can only cost time. A refused vote"));
+    EXPECT(screen.read(Area::Card).contains("only causes a delay. Rejecting a vote request"));
     EXPECT_FALSE(screen.has("card.hint"));
 
     screen.app().steer(cmd::Share{});

@@ -97,12 +97,12 @@ TEST_SUITE("homework") {
       student.push("gallery.start");
       for (int press = 0; press < 4; ++press) student.key(ImGuiKey_RightArrow);
       REQUIRE(student.card().puzzle);
-      EXPECT(student.card().verdict.ends_with("but not after Show me."));
+      EXPECT(student.card().verdict.ends_with("but not Show me."));
       student.proofread();
       play_on(student);
       student.push("card.back");
       student.push("card.back");
-      EXPECT(student.card().verdict.ends_with("this turn earns no point."));
+      EXPECT(student.card().verdict.ends_with("this challenge earns no point."));
     }
   }
 
@@ -240,7 +240,7 @@ TEST_SUITE("homework") {
     student.proofread();
     EXPECT(student.app().workbench().chrome().is_done("week3"));
     student.push("gallery.hand_in");
-    EXPECT(mentions(student.words_in("hand_in"), "Turns won without Show me: 1 of 1."));
+    EXPECT(mentions(student.words_in("hand_in"), "Challenges solved without Show me: 1 of 1."));
     const classroom::Submission work = device.submission(student);
     const gradebook::Table table = to_table(graded({work}, link), nullptr);
     EXPECT(table.header.at(1) == "turn:week3/1");

@@ -107,7 +107,7 @@ TEST_SUITE("listing") {
     student.fill_in("Student ID", "ada");
     student.use("Use this ID");
     for (const char* answer : {"Both other servers", "Only S", "Neither"}) {
-      if (student.element(ListedRole::Button, "Next task") != nullptr) break;
+      if (student.element(ListedRole::Button, "Next item") != nullptr) break;
       student.use(answer);
       student.play_on();
       student.draw();

@@ -293,7 +293,7 @@ TEST_SUITE("loading") {
     const classroom::Work work{"", timeline.recording(false)};
     Asker teacher(
         classroom::to_link(classroom::Submission{"s1", {{own.name, own.revision, work}}}).value());
-    EXPECT(teacher.card().verdict == "It is being judged.");
+    EXPECT(teacher.card().verdict == "Grading this exercise …");
     EXPECT(teacher.card().choices.front().mark == Card::Choice::Mark::None);
     EXPECT(teacher.frame().time_us > 0);
     wait_for_run(teacher);

@@ -85,7 +85,8 @@ TEST_SUITE("a new assignment") {
       student.proofread();
       try_each_choice(student, link, "fastest_failover");
       try_each_choice(student, link, "three_terms");
-      EXPECT(student.card().text.front().phrases.front().text.contains("is practice, and") == is_practice);
+      EXPECT(student.card().text.front().phrases.front().text.contains("is ungraded practice") ==
+             is_practice);
       const std::vector<std::string> graded = is_practice ? std::vector{names.front()} : names;
       EXPECT(device.grades(student, link).exercises == graded);
       // Without the teacher's link, the submission names the assignment.

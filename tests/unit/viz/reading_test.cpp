@@ -265,7 +265,7 @@ TEST_SUITE("reading") {
     EXPECT(student.view("answer") == "invent-copies");
     Asker later("?lesson=chapter:invent_raft&answer=invent-next&set=chapter:invent_raft+split_vote");
     EXPECT(later.view("popup") == "false");
-    EXPECT(later.card().button == "Next task");
+    EXPECT(later.card().button == "Next item");
     later.push("card.next");
     later.draw(3);
     later.click("hand_in.nobody");

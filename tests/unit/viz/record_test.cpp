@@ -206,9 +206,9 @@ class TwoTabs {
     const std::string& said = tab.screen->card().verdict;
     expect(student_.empty() ? !said.contains("You play as") : said.contains("You play as " + student_),
            said);
-    expect(said.ends_with(turn.has_point      ? "this turn's point."
+    expect(said.ends_with(turn.has_point      ? "the point for this challenge."
                           : turn.is_forfeited ? "earns no point."
-                                              : "not after Show me."),
+                                              : "but not Show me."),
            said);
   }
 
@@ -671,7 +671,8 @@ TEST_SUITE("the student's record") {
     REQUIRE(teacher.app().open_text("ada.json", to_json(work)).ok());
     teacher.draw(3);
     REQUIRE(teacher.card().choices.size() == 3);
-    const std::array verdicts{"Won without Show me.", "Show me was pressed first.", "contains this task."};
+    const std::array verdicts{"Won without Show me.", "Show me was pressed first.",
+                              "contains this exercise."};
     for (std::size_t i = 0; i < verdicts.size(); ++i) {
       press(teacher, cmd::ChooseAnswer{i});
       EXPECT_MESSAGE(teacher.card().verdict.ends_with(verdicts.at(i)), teacher.card().verdict);

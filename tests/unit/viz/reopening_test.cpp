@@ -87,7 +87,7 @@ TEST_SUITE("reopening") {
     screen.use("See what it breaks");
     screen.app().searched(to_json(lab::RuleVerdict{.sentences = {"None."}}), true);
     screen.draw(3);
-    screen.use("See a run that it breaks");
+    screen.use("Show a counterexample");
     harm.run = lab::parse_scenario("other", device.request.substr(lab::kVerdictRequest.size())).value();
     harm.run->cluster.members = 1;  // the player's server is not in this run
     screen.app().searched(to_json(harm), true);

@@ -64,7 +64,7 @@ TEST_SUITE("answers on the screen") {
       EXPECT(student.has("answer.lead"));
       student.push("answer.code");
       EXPECT(student.has("code.title"));
-      EXPECT(student.app().notice().starts_with("This is the run without the harm"));
+      EXPECT(student.app().notice().starts_with("This is the safe run"));
     }
   }
 

@@ -133,7 +133,7 @@ TEST_SUITE("the open board on the screen") {
       reader.flip(8);
       reader.play("isolate.S2-put.S1");
       EXPECT(reader.sentence_in("card.warning") ==
-             "S2 lacks the confirmed x=1, but could win an election. ");
+             "S2 lacks the acknowledged write x=1, but could win an election. ");
       EXPECT(
           reader.words_in("outlook.2").starts_with(size.x > 390 ? "Yes, once reconnected" : "Yes, later"));
       reader.play("heal.S2-timeout.S2");
@@ -227,8 +227,8 @@ TEST_SUITE("the open board on the screen") {
       if (reloads) reader.go(reader.app().link_to_task(false));
       EXPECT(
           reader.card().verdict ==
-          "The rule is “Confirm only with a majority”. It first changes move 2. No client was told that x = 1 is "
-          "saved.");
+          "The rule is “Confirm only with a majority”. The rule first affects move 2. The write x = 1 was never "
+          "acknowledged.");
       for (int rule = 1; rule <= 10; ++rule)
         EXPECT(reader.has(base::text("protocol.lit.", rule)) == (rule == 2));
     }

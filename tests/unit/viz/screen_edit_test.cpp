@@ -134,7 +134,7 @@ TEST_SUITE("editing") {
       EXPECT(saved.expectations.size() == one.kept);
       EXPECT(lab::play(saved, {}).ok);
       const std::string notice = editing.app().notice();
-      EXPECT(notice.substr(0, notice.find(". It has only")) == one.notice);
+      EXPECT(notice.substr(0, notice.find(". It contains only")) == one.notice);
     }
   }
 

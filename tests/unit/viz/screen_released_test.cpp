@@ -503,7 +503,8 @@ TEST_CASE("two students of the eleventh release each submit what they submitted 
   REQUIRE(
       screen.app().open_link(assignment + "&lesson=chapter:invent_raft&answer=invent-terms&moves=").ok());
   screen.draw(3);
-  EXPECT(screen.app().workbench().chrome().card.value().verdict.ends_with("this turn earns no point."));
+  EXPECT(
+      screen.app().workbench().chrome().card.value().verdict.ends_with("this challenge earns no point."));
   screen.app().steer(cmd::SetStudent{"ben@example.org"});
   screen.draw(3);
   expect_submission("homework/ben.json");

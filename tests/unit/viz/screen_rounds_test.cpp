@@ -195,7 +195,7 @@ TEST_SUITE("Invent Raft on the screen") {
     student.go("?answer=invent-copies&moves=crash.S1");
     EXPECT(student.frame().members[0].entries.empty());
     EXPECT(student.has("promise.broken"));
-    EXPECT(student.card().verdict.ends_with("only when the server is back."));
+    EXPECT(student.card().verdict.ends_with("only after the server restarts."));
     student.proofread();
   }
 
@@ -219,7 +219,7 @@ TEST_SUITE("Invent Raft on the screen") {
     const std::uint64_t position = student.frame().digest;
     student.app().act(*lab::parse_action(R"({"do": "restart", "node": "S2"})", 3));
     student.draw(2);
-    EXPECT(student.app().notice().starts_with("That is no move in this turn."));
+    EXPECT(student.app().notice().starts_with("That move is not allowed here."));
     EXPECT(student.frame().digest == position);
     // As with a keyboard or a screen reader.
     for (const char* move : {"Reconnect S1", "Time out S3"}) {
@@ -414,7 +414,7 @@ TEST_SUITE("Invent Raft on the screen") {
     student.draw(2);
     EXPECT(link == "?answer=invent-better-log&moves=heal.S1");
     student.app().copied(true);
-    EXPECT(student.app().notice() == "Link copied. It opens this turn after your moves.");
+    EXPECT(student.app().notice() == "Link copied. It opens this challenge after your moves.");
     student.app().copied(false);
     EXPECT(student.app().notice() == "Link not copied: the clipboard is not available.");
     // The first move came from a link, as after a reload.

@@ -171,7 +171,7 @@ TEST_SUITE("rules tab") {
         // A bug that breaks only progress has an expectation instead of a violation.
         const auto json = nlohmann::json::parse(lab::counterexample_of(one.bug));
         const bool is_unsafe = !json.contains("expect");
-        EXPECT(reader.reads(is_unsafe ? "B violates" : "loses progress", Area::Card));
+        EXPECT(reader.reads(is_unsafe ? "B violates" : "The cluster stalls", Area::Card));
         EXPECT((!reader.words_in("b.side.outcomes", texts).contains("Violations\n0\n")) == is_unsafe);
         EXPECT(reader.words_in("b.stage", texts) + reader.words_in("b.side.outcomes", texts) !=
                reader.words_in("stage", texts) + reader.words_in("side.outcomes", texts));

@@ -182,7 +182,7 @@ TEST_SUITE("sets of tasks") {
       student.play_on();
       student.draw(3);
     }
-    EXPECT(student.words_in("card.next") == "Next task\n");
+    EXPECT(student.words_in("card.next") == "Next item\n");
     student.click("card.next");
     EXPECT(student.view("scenario") != "votes_in_figure_7");
     student.key(ImGuiKey_G);
@@ -266,7 +266,7 @@ TEST_SUITE("sets of tasks") {
     student.draw(3);
     student.click("lesson.week");
     student.click("card.next");
-    EXPECT(student.words_in("card.next") == "Next task\n");
+    EXPECT(student.words_in("card.next") == "Next item\n");
     EXPECT_FALSE(student.has("card.hint"));
     student.click("card.next");
     student.draw(3);

@@ -297,10 +297,10 @@ bool AnswerActivity::takes_command(const sim::Command& command) {
     if (is_open_board() && position().solver != Solver::ShowMe) work_.note_own_moves(moves);
     go_to_moves(position(), moves, moves.size() - 1);
   } else {
-    bench().say(awaits_move ? "That is no move in this turn. Click a server to see its moves."
+    bench().say(awaits_move ? "That move is not allowed here. Click a server to see its moves."
                 : scene() == RoundScene::Consequences ? "Your last move is still playing."
                 : is_open_board() ? "You have won. Undo a move, or start over."
-                                  : "You have no move left. Go back one to try another.",
+                                  : "You have no moves left. Undo a move to try another.",
                 false);
   }
   return true;
@@ -338,7 +338,7 @@ void AnswerActivity::show_promise() {
       guide.outlook->confirmed = lost->key() + "=" + lost->written();
       guide.outlook->at_stake = lost->effect_index();
     }
-    if (!guide.outlook->confirmed.empty()) guide.promise = guide.outlook->confirmed + " is saved";
+    if (!guide.outlook->confirmed.empty()) guide.promise = guide.outlook->confirmed + " acknowledged";
     guide.is_promise_broken = lost != nullptr;
     return;
   }
@@ -346,7 +346,7 @@ void AnswerActivity::show_promise() {
     return;
   const sim::Request* write = classroom::promised_write(played_->puzzle(), timeline().world());
   if (write != nullptr && write->state == sim::RequestState::Committed)
-    guide.promise = write->key() + "=" + write->written() + " is saved";
+    guide.promise = write->key() + "=" + write->written() + " acknowledged";
   guide.is_promise_broken =
       has_won() || (is_first_turn() && classroom::lost_write(timeline().world()) != nullptr);
 }

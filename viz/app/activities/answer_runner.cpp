@@ -181,7 +181,8 @@ void AnswerRunner::open_laboratory(const cmd::OpenLaboratory& open) {
   bench_.loader().then([=, this] {
     if (is_in_player) leave_player(std::make_unique<FreePlay>(bench_));
     if (restores_rule)
-      bench_.say("This is the run without the harm, to show the line that prevents it.", false);
+      bench_.say("This is the safe run, which shows the line of code that prevents the safety violation.",
+                 false);
     if (card != nullptr && open.at_code && !card->answer->code.empty())
       bench_.steer(cmd::ShowCode{card->answer->code});
     if (!open.subject.empty()) bench_.steer(cmd::ShowCode{open.subject});

@@ -20,7 +20,7 @@ void AssignedScenarioActivity::show() {
   card_plays_ = bench().playback().playing();
   if (has_ended_) {
     card.text.push_back(
-        lab::paragraph("You have seen it to the end. Go back in time, or try something else."));
+        lab::paragraph("You have watched the whole scenario. Rewind, or try something else."));
     card.button = bench().chrome().set ? text::kNextTask : "Explore";
   } else {
     card.busy = card_plays_;

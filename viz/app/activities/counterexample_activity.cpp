@@ -32,7 +32,7 @@ void CounterexampleActivity::begin() {
   card.title = broken.title;
   if (!how_.empty()) card.text.push_back(lab::paragraph(how_));
   card.text.push_back(lab::paragraph(broken.description));
-  card.verdict = end.broken.empty() ? "No safety check fails in B. The cluster loses progress instead."
+  card.verdict = end.broken.empty() ? "No safety check fails in B. The cluster stalls instead."
                                     : "B violates safety: " + end.broken.front().why;
   card.opens_at_top = true;
   card.button = text::kOnceMore;

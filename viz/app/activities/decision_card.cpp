@@ -38,7 +38,7 @@ void describe_vote_request(const DecisionPoint& point, const sim::Names& names, 
 }
 
 void describe_vote_reply(const DecisionPoint& point, const sim::Names& names, Card& card) {
-  card.title += point.message.reject ? " refuses you its vote." : " grants you its vote.";
+  card.title += point.message.reject ? " rejects your vote request." : " grants you its vote.";
   card.facts[0].title = "RequestVote reply";
   card.facts[0].rows.emplace_back("voteGranted", point.message.reject ? "false" : "true");
   if (point.before.soft_state.role != raft::Role::Candidate) return;

@@ -12,7 +12,7 @@ namespace raftarium::viz {
 namespace {
 
 constexpr const char* kTimeStandsStill =
-    "The clock goes no further in this exercise. Deliver messages and make timers expire by hand.";
+    "The clock is stopped for the rest of this exercise. Deliver messages and fire timers manually.";
 constexpr const char* kWrongClaimCounts =
     "Try as often as you like, but a wrong \"It cannot be done\" loses the point.";
 constexpr double kLongestGapS = 0.1;  // a longer gap between two pictures was not spent on the exercise
@@ -105,7 +105,7 @@ void ExerciseActivity::show() {
   const Chrome& chrome = bench().chrome();
   card.is_uncounted = needs_id_;
   if (progress_.lacks_goal() && !own().is_by_hand() && timeline().now_us() < own().scenario.end_us())
-    card.verdict += " Press Play to see what follows.";
+    card.verdict += " Press Play to see what happens next.";
   if (chrome.tries_draft) card.leave = "Back to editing";
   if (progress_.solved()) offer_what_follows(own(), chrome, card);
   if (own().has_rounds() && chrome.is_done(own().name) && !progress_.solved())
@@ -287,7 +287,7 @@ const char* ExerciseActivity::invitation() const {
   if (own().indexes) return "Click an entry to choose its index.";
   if (has_servers_to_tick(own())) return "Click a server to choose it.";
   const bool plays = own().experiment.json.empty() && !own().states_answers();
-  return plays ? "Choose an answer, then watch what happens." : "The clock stands still until you answer.";
+  return plays ? "Choose an answer, then watch what happens." : "The clock is paused until you answer.";
 }
 
 void ExerciseActivity::trim(Frame& frame) const {

@@ -230,7 +230,7 @@ void FreePlay::run_up_to_next_moment() {
     bench().source().rebuild();
   }
   bench().say(kWatchFor + lab::heading_of(scenario.moments[first.number]) + "”." +
-                  (skips ? " The timeline has what was skipped." : ""),
+                  (skips ? " Rewind to see the part that was skipped." : ""),
               false);
   bench().playback().aim_at(timeline(), first.time_us, kRunUpS);
 }

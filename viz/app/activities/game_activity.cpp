@@ -301,12 +301,13 @@ void GameActivity::searched(const std::string& report, bool done) {
   }
   if (why_unharmed_.empty()) {
     const std::string saved = classroom::what_saved(timeline().world(), *point_, choice_);
-    why_unharmed_ = saved.empty()
-                        ? "This mistake is dangerous, although the search found no harm in this run."
-                        : verdict->headline + ' ' + saved;
+    why_unharmed_ =
+        saved.empty()
+            ? "This mistake is dangerous, although the search found no safety violation in this run."
+            : verdict->headline + ' ' + saved;
     consequence_ = std::move(*verdict);
   } else {
-    bench().say("The search found no other run with harm either.", true);
+    bench().say("The search found no safety violation in other runs either.", true);
   }
   show();
 }
@@ -411,8 +412,8 @@ void GameActivity::add_consequence(Card& card) const {
   if (!classroom::is_complete(*point_, choice_)) return;  // only a file can have such an answer
   const classroom::MistakeKind mistake = classroom::mistakes_in(*point_, choice_).front();
   if (!classroom::is_dangerous(mistake)) {
-    card.verdict +=
-        base::text("\n\nMade once, this mistake can only cost time. ", classroom::text_of(mistake).says);
+    card.verdict += base::text("\n\nA one-off mistake like this only causes a delay. ",
+                               classroom::text_of(mistake).says);
     return;
   }
   if (!why_unharmed_.empty()) card.verdict += "\n\n" + why_unharmed_;
@@ -422,7 +423,7 @@ void GameActivity::add_consequence(Card& card) const {
   } else if (host_.search) {
     const bool is_elsewhere =
         !why_unharmed_.empty() || (consequence_ && consequence_->run && is_other_run(*consequence_->run));
-    card.hint = is_elsewhere ? "See a run that it breaks" : "See what it breaks";
+    card.hint = is_elsewhere ? "Show a counterexample" : "See what it breaks";
   }
 }
 
@@ -432,7 +433,7 @@ Card GameActivity::harm_card() const {
   card.title = consequence_->run->title;
   for (const std::string& sentence : consequence_->sentences) card.text.push_back(lab::paragraph(sentence));
   if (outcome_ != choice_ && !is_other_run(*consequence_->run))
-    card.text.push_back(lab::paragraph("The server follows your answer as far as a Raft server can."));
+    card.text.push_back(lab::paragraph("The server follows your answer as closely as a Raft server can."));
   card.button = "Back to the game";
   card.hint = text::kOnceMore;
   return card;
@@ -471,8 +472,8 @@ void GameActivity::complete(Card& card) const {
     card.leave.clear();
   } else if (phase_ == Phase::Waiting) {
     card.text.push_back(lab::paragraph(
-        "Time stops when your server has to decide. The others appear as you last heard from them. To make something "
-        "happen, write a value, or crash or cut off a server."));
+        "Time stops when your server has to decide. The other servers are shown as you last heard from them. To "
+        "make something happen, write a value, or crash or cut off a server."));
   }
 }
 

@@ -97,7 +97,7 @@ void LevelActivity::leave() {
 }
 
 std::string LevelActivity::refusal(const sim::Command& /*command*/) const {
-  return "In a level, you only decide for your server.";
+  return "In this exercise, you only make your own server's decisions.";
 }
 
 void LevelActivity::begin_picture(double real_s) {
@@ -145,10 +145,10 @@ void LevelActivity::complete(Card& card) const {
     card.text.push_back(lab::paragraph(own_.task));
     card.text.push_back(lab::paragraph(base::text(
         "Time stops for ", own_.decisions.size(),
-        " decisions, and your server handles all other messages by itself. The others appear as you last "
-        "heard from them. ",
+        " decisions, and your server handles all other messages by itself. The other servers are shown as you "
+        "last heard from them. ",
         bench().chrome().is_done(own_.name) ? text::kOnlyPractice
-                                            : "A game without a mistake solves the level.")));
+                                            : "To solve the exercise, finish a game without a mistake.")));
   }
   if (offers_new_game()) card.hint = "New game";
   if (phase() != Phase::Over) return;
@@ -156,7 +156,7 @@ void LevelActivity::complete(Card& card) const {
   card.text.insert(
       card.text.begin(),
       lab::paragraph(is_solved() ? "You can now replay the game, and see what the other servers knew."
-                                 : "A game without a mistake solves the level."));
+                                 : "To solve the exercise, finish a game without a mistake."));
   card.button = "New game";
   card.hint = text::kSubmit;
   if (is_solved()) offer_what_follows(own_, bench().chrome(), card);

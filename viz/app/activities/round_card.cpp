@@ -38,7 +38,8 @@ void describe_puzzle(const classroom::PlayedAnswer& round, RoundScene scene, con
   } else if (attack.moves.empty()) {
     card.verdict += base::text(' ', !view.stake.empty() ? view.stake : "Nothing happens until you move.");
   } else if (view.is_promise_broken && !puzzle.is_open()) {
-    card.verdict += " Its memory is gone, but a client sees the loss only when the server is back.";
+    card.verdict +=
+        " The server's memory is gone, but a client sees the loss only after the server restarts.";
   }
 }
 
@@ -60,16 +61,16 @@ void argue(const classroom::PlayedAnswer& round, const RoundView& view, Card::Pu
   puzzle.warns = threat != nullptr;
   if (puzzle.warns) {
     puzzle.argument = base::text(round.run.scenario.cluster.names.of(threat->server), " lacks the ",
-                                 threat->lacks_confirmed ? "confirmed " : "committed ", threat->lacks,
-                                 ", but could win an election.");
+                                 threat->lacks_confirmed ? "acknowledged write " : "committed write ",
+                                 threat->lacks, ", but could win an election.");
   } else if (off != nullptr) {
     puzzle.argument = base::text(classroom::name_of_rule(*view.chapter, *off), " is off. ", off->without,
                                  " Our attack takes ", off->attack.size(), " moves.");
   } else if (!outlook.confirmed.empty() && !round.position.on && has_tried_election(puzzle)) {
     puzzle.argument = base::text(
         "A majority stored ", outlook.confirmed,
-        " in the term in which it was written, and a later winner needs one of their votes. They refuse a log that is "
-        "behind, so that winner has ",
+        " in the term in which it was written, and any later leader needs a vote from one of those servers. They "
+        "reject a candidate whose log is behind, so that leader has ",
         outlook.confirmed, " too, if servers do not lie and disks keep what they synced.");
   }
 }
@@ -103,7 +104,7 @@ void describe_open_board(const lab::Answer& answer, const classroom::PlayedAnswe
   const std::string moves = base::counted(round.attack->moves.size(), "move");
   const classroom::Prospect* threat = outlook.threat();
   const std::string write = threat != nullptr           ? threat->lacks
-                            : outlook.confirmed.empty() ? "a confirmed write"
+                            : outlook.confirmed.empty() ? "an acknowledged write"
                                                         : outlook.confirmed;
   if (puzzle.has_won) {
     card.title =

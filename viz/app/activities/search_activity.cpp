@@ -10,7 +10,7 @@ namespace raftarium::viz {
 namespace {
 
 // The search reads them as it reads what users write.
-constexpr std::array kGoals{"Any rule of Raft breaks", "Two leaders", "The newest write is lost",
+constexpr std::array kGoals{"Any safety violation", "Two leaders", "The newest write is lost",
                             "A stale read"};
 
 // Each line of `says` is a paragraph.

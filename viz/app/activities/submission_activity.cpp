@@ -10,7 +10,7 @@ namespace raftarium::viz {
 namespace {
 
 constexpr const char* kOpenAssignmentFirst =
-    "Open the assignment's link first, because it contains this task.";
+    "Open the assignment's link first, because it contains this exercise.";
 
 }  // namespace
 
@@ -49,7 +49,7 @@ const lab::Answer* SubmissionActivity::round_of(const classroom::SubmittedTurn& 
 }
 
 void SubmissionActivity::too_long(const std::string& refusal) {
-  unjudged_ = "It was not judged: " + refusal + ". Grade the submission instead.";
+  unjudged_ = "This exercise was not graded: " + refusal + ". Grade the submission instead.";
   show();
 }
 
@@ -115,7 +115,8 @@ void SubmissionActivity::add_turns(Card& card) const {
     const Mark mark = !is_judged || round == nullptr ? Mark::None
                       : wins && !turn.was_shown      ? Mark::Right
                                                      : Mark::Wrong;
-    card.choices.push_back({mark, round != nullptr ? round->question : turn.round + " (unknown turn)"});
+    card.choices.push_back(
+        {mark, round != nullptr ? round->question : turn.round + " (unknown challenge)"});
     if (exercises_.size() + i != chosen_) continue;
     card.is_good = mark == Mark::Right;
     card.verdict = !is_judged           ? unjudged_

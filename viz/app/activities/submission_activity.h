@@ -49,8 +49,8 @@ class SubmissionActivity : public FreePlay {
   std::vector<base::Result<classroom::Attack>>
       attacks_;                                   // of the first turns, as far as they have been played
   std::vector<classroom::Judgement> judgements_;  // of the first exercises, as far as they have been judged
-  std::string unjudged_ = "It is being judged.";  // stands for the others
-  std::size_t chosen_ = 0;                        // among the exercises, and then the turns
+  std::string unjudged_ = "Grading this exercise …";  // stands for the others
+  std::size_t chosen_ = 0;                            // among the exercises, and then the turns
 };
 
 }  // namespace raftarium::viz

@@ -236,8 +236,8 @@ void Sharing::share(bool is_moment) {
   bench_.notices().copy(host_.share, replays ? as_replay(link->text, *story) : link->text, "Link",
                         link->is_whole || bench_.is_led()
                             ? ""
-                            : "It has only what this view shows, because the rest is too large. "
-                              "Save \"Everything\" to keep all of it.",
+                            : "It contains only this view, because the rest is too large. Use \"Save "
+                              "workspace\" to keep everything.",
                         replays ? "It replays your actions up to this moment." : "");
 }
 
@@ -250,7 +250,7 @@ base::Status Sharing::share_exercise(const std::string& file, const std::string&
   if (!brings) return base::Error{"It has no link, so save its file: " + brings.error().message};
   bench_.notices().copy(
       host_.share, classroom::link_to_assign(task->name, *find_exercise(imported_, task->name)) + *brings,
-      "Link for your students", "Keep it: you need it for grading.");
+      "Link for your students", "Keep this link: you need it for grading.");
   return {};
 }
 

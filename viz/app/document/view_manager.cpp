@@ -162,8 +162,9 @@ base::Status ViewManager::measure_rules() {
   const lab::BranchId a = SideBySide(bench_.timeline(), std::move(paper), name).other().branch();
   bench_.set_runs({bench_.timeline(), a, true});
   bench_.set_view(View::Measure);
-  bench_.say("A follows the paper, and B your rule, on a new cluster with normal timers. Undo goes back.",
-             false);
+  bench_.say(
+      "A follows the paper and B follows your rule, on a new cluster with normal timers. Undo goes back.",
+      false);
   return {};
 }
 

@@ -186,7 +186,7 @@ void Workbench::edit(const std::function<void()>& change, const std::string& set
     runs.revert(before.runs).finish();
     revert(before, std::move(runs));
     return say(
-        "That was not done, because a run can be saved only up to " + limit + ", or start a new run.",
+        "The action was not applied, because a saved run is limited to " + limit + ", or start a new run.",
         true);
   }
   if (bytes) saved_size_ = {after.runs, *bytes};

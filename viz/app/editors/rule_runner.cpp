@@ -62,7 +62,9 @@ void RuleRunner::change_rule(const cmd::ChangeRule& changed) {
   change(settings);
   if (changed_cluster().changed_rules == nullptr) return;
   if (needs_paper)
-    bench_.say("The cluster now follows the paper, because changed rules need its dialect.", false);
+    bench_.say(
+        "The cluster now follows the paper, because rules can be changed only in the paper's dialect.",
+        false);
   if (needs_no_bugs) bench_.say("Your rule replaces the bug switches.", false);
 }
 
@@ -129,7 +131,7 @@ void RuleRunner::show_verdict(bool compares) {
     healthy.title = "Counterexample";
     healthy.description.clear();
     return compare({std::move(healthy), std::move(run)}, "your rule",
-                   "A follows the paper, and B your rule.");
+                   "A follows the paper, and B follows your rule.");
   }
   const raft::Condition first_changed = lab::changed_rules(run.cluster).front()->condition;
   const bool is_brief = run.duration_us < 1'000'000;

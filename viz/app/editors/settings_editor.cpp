@@ -18,7 +18,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr const char* kSettingsAreFixed = "The settings are locked for this task.";
+constexpr const char* kSettingsAreFixed = "The settings are locked here.";
 
 // The moments of a built-in scenario tell of its own run. Those that a user has added stay.
 std::function<bool(const lab::NamedMoment&)> moments_to_keep(const Workbench& bench) {
@@ -44,7 +44,8 @@ void tell_consequences(const lab::Scenario& before, const lab::Scenario& after, 
   }
   const auto names_message = [](const lab::Action& action) { return sim::names_message(action.command); };
   if (has_past && std::ranges::any_of(after.actions, names_message))
-    warnings += " That changes the messages. The list of moves marks those of yours that no longer fit.";
+    warnings +=
+        " The servers now send different messages. The list of moves marks any of your moves that no longer fit.";
   for (const std::string& warning : after.warnings) warnings += " Warning: " + warning + '.';
   const auto is_skipped = [](const lab::Action& action) { return !action.skip.empty(); };
   const auto skipped = std::ranges::count_if(after.actions, is_skipped);

@@ -45,7 +45,7 @@ void Catalog::add_readings() {
   if (std::exchange(has_readings_, true)) return;
   for (classroom::Reading& reading : classroom::built_in_readings()) {
     chrome_.scenarios.push_back({ScenarioInfo::Kind::Lesson, std::move(reading.name),
-                                 std::move(reading.title), reading.description, "Reading",
+                                 std::move(reading.title), reading.description, "Course",
                                  short_description(reading.description)});
     chrome_.scenarios.back().has_turns = chrome_.scenarios.back().name == classroom::kStoryTask;
   }

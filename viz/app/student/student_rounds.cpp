@@ -90,11 +90,11 @@ std::string StudentWork::stake_in_words(const AnswerCard& card) const {
     case Stake::None:
       break;
     case Stake::Open:
-      return whose + "A win earns a point, with hints too, but not after Show me.";
+      return whose + "Solving this earns a point. You may use hints, but not Show me.";
     case Stake::Won:
-      return whose + "You have this turn's point.";
+      return whose + "You have earned the point for this challenge.";
     case Stake::Forfeited:
-      return whose + "After Show me, this turn earns no point.";
+      return whose + "You used Show me, so this challenge earns no point.";
   }
   return {};
 }

@@ -254,10 +254,10 @@ class CalloutList {
         add_count(Counted::Read, "confirm the leader",
                   [&](raft::NodeId id) { return contains(round->confirmed, id); });
     } else if (read->mode == member::ReadMode::Serializable) {
-      rows_.push_back({Kind::Read, "local read: nobody was asked", "local read", Tone::Warning});
+      rows_.push_back({Kind::Read, "local read: no quorum check", "local read", Tone::Warning});
     } else if (read->by_lease && read->phase != ReadView::Phase::Confirming) {
       rows_.push_back({Kind::Read,
-                       is_leader(member_) ? "lease read: nobody was asked" : "read on the leader's lease",
+                       is_leader(member_) ? "lease read: no quorum check" : "read on the leader's lease",
                        "lease read"});
     } else if (frame_.cluster->bugs.contains(raft::Bug::ReadWithoutQuorum) &&
                read->phase >= ReadView::Phase::Applying) {

@@ -89,9 +89,9 @@ ServerSet latest_candidates(const Frame& frame) {
 }
 
 Words why_no_leader(const Frame& frame) {
-  if (!can_elect(frame)) return "Too few servers can reach each other to elect one.";
+  if (!can_elect(frame)) return "Too few servers can reach each other to elect a leader.";
   const ServerSet candidates = latest_candidates(frame);
-  if (candidates.none()) return "Nothing is committed until one is elected.";
+  if (candidates.none()) return "Nothing is committed until a leader is elected.";
   return list_of_servers(frame, candidates) + (candidates.count() == 1 ? " is" : " are") +
          " asking for votes.";
 }

@@ -106,7 +106,7 @@ struct TopBar {
     if (has_redo && !is_redo_right) offer("redo", Icon::Redo, spells);
     // The last step of the tour needs the room for the views.
     if (has_tabs && !chrome.can_show(View::Logs)) {
-      toggle("lesson_code", Tab::Code, "Show or hide the source code that has just decided.");
+      toggle("lesson_code", Tab::Code, "Show or hide the source code behind the latest decision.");
       toggle("lesson_rules", Tab::Rules, "Show or hide the rules of Raft, with their values.");
     }
     if (width < 600 || has_few) return;

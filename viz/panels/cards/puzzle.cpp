@@ -195,7 +195,7 @@ bool lay_out_board_ending(const DockRoom& room, Column& column) {
   Ui& ui = room.ui;
   column.paragraph(
       ui.semibold(type::kLarge, ui.theme().good),
-      "With all rules on, a majority stores each confirmed write, and no server that lacks it can be elected.",
+      "With all rules on, a majority stores each acknowledged write, and no server that lacks it can be elected.",
       "answer.lead");
   column.gap(8);
   lay_out_record(*room.selection.answer, room.chrome, column);
@@ -327,7 +327,7 @@ void lay_out_record(const AnswerCard& card, const Chrome& chrome, Column& column
   if (!is_own || classroom::has_played_story(keys)) {
     add_row(is_own ? "Rounds that you broke yourself" : "Rounds that they broke", attacks,
             "record.attacks");
-    add_row("Repairs that were right at the first try", repairs, "record.repairs");
+    add_row("Fixes that were right on the first try", repairs, "record.repairs");
   }
   add_row(is_own ? "Missing rules that you exploited" : "Missing rules that they exploited", rules,
           "record.rules");

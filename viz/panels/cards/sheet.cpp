@@ -147,7 +147,7 @@ bool draw_line(const DockRoom& room, Column& column, const SheetLine& line, bool
                if (is_lit) ui.region("protocol.lit." + digits(line.number), row);
                const bool is_off = draw_line_switch(room, line, row);
                const Item it = ui.item(Words("protocol.") + line.name, row);
-               ui.call(Words(line.says) + (is_lit ? " (acts now)" : ""), is_unfolded);
+               ui.call(Words(line.says) + (is_lit ? " (applies now)" : ""), is_unfolded);
                ui.listed().expands = true;
                if (it.hovered) fill(ui.list(), row.inset(-8, 1), ink(theme.accent, Ui::kPointed), kCorner);
                if (it.focused) ui.ring(row);
@@ -194,7 +194,7 @@ void draw_protocol(const DockRoom& room) {
     head.paragraph(ui.regular(type::kBody, theme.muted), tip, "protocol.tip");
   };
   if (is_open_board || has_only_new) {
-    add_tip(is_open_board ? "Switch one off to make it breakable." : "New in this round");
+    add_tip(is_open_board ? "Switch a rule off to make Raft breakable." : "New in this round");
   } else if (!room.chrome.card->choices.empty()) {
     draw_open_line(head, "A rule is missing");
   } else if (run.has_choice && card.position.variant != run.usual && !has_grown) {

@@ -95,7 +95,7 @@ void lay_out_promise(const DockRoom& room, Column& column) {
   const Guidance& guide = room.selection.guide;
   if (guide.promise.empty()) return;
   const char* region = guide.is_promise_broken ? "promise.broken" : "promise";
-  const Words told = Words("You told a client: ") + guide.promise + ".";
+  const Words told = Words("Reply to the client: ") + guide.promise + ".";
   // A phone's stage may have no room for it. The open board's task names the write.
   if (ui.find_region(region) != nullptr || guide.outlook) return ui.read(told);
   column.paragraph(ui.medium(type::kBody, guide.is_promise_broken ? ui.theme().bad : ui.theme().muted),

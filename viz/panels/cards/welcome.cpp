@@ -85,8 +85,8 @@ void draw_choices(const Card& card, Selection& selection, CommandSink& commands,
     ways.push_back({"card.next", card.button, card.verdict, cmd::CardButton::Next});
   ways.push_back({"card.leave", card.leave, "Crash the leader, cut the network, step through time.",
                   cmd::CardButton::Leave});
-  ways.push_back({"welcome.break", "Can you break Raft?",
-                  "Try to lose a saved write. Then switch off one rule.", cmd::ChooseAnswer{0}});
+  ways.push_back({"welcome.break", "Can you break Raft?", "Try to lose a write. Then switch off one rule.",
+                  cmd::ChooseAnswer{0}});
   ways.push_back({"welcome.invent", text::kInventRaft,
                   "Start with one server, and discover each rule yourself.", cmd::ChooseAnswer{1}});
   const auto count = static_cast<float>(ways.size());

@@ -89,7 +89,7 @@ void draw_side_heading(const SideView& side, const SideView& other, std::size_t 
   draw_wrapped(
       ui.list(), story, {area.x, area.y + height * 0.78F - story.size / 2}, area.w + 1,
       fitted_lines(story,
-                   is_copy ? "Change a setting above. It applies to B alone." : caption_of(side, other),
+                   is_copy ? "Change a setting above. It applies only to B." : caption_of(side, other),
                    area.w, area.h > height ? 2 : 1));
   ui.region("side.heading", area);
 }

@@ -25,7 +25,7 @@ constexpr std::array<HelpRow, 24> kFirst = {{
     {"", "", "Time"},
     {"play", "", "play, pause"},
     {"back step", "", "step back, forward"},
-    {"previous_event next_event", "", "the same by single events"},
+    {"previous_event next_event", "", "step back, forward by one event"},
     {"previous next", "", "previous, next election or commit"},
     {"next_election next_commit next_violation next_message", "",
      "next election, commit, violation, message"},

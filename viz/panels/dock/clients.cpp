@@ -93,7 +93,8 @@ Words request_words(const RequestView& request) {
   Words words = "Sent once.";
   if (request.attempts > 1) {
     words = "Sent " + digits(request.attempts) + " times, ";
-    words += request.session ? "applied at most once." : "and applied as often, because it has no session.";
+    words += request.session ? "applied at most once."
+                             : "and applied each time, because the client has no session.";
   }
   if (request.stale) words += Words(" ") + text::kStale;
   if (request.point_us >= 0) words += Words(" ") + text::kPoint;

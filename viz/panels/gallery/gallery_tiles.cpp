@@ -130,7 +130,7 @@ Item draw_tile(const ScenarioInfo& info, const TileState& state, Ui& ui, const R
   if (names_kind) {
     draw_text(list, tile_line_pen(ui), {area.right() - 18, area.center().y},
               info.kind != TileKind::Lesson                            ? "Exercise"
-              : info.is_chapter || classroom::names_reading(info.name) ? "Reading"
+              : info.is_chapter || classroom::names_reading(info.name) ? "Course"
                                                                        : "Lesson",
               Align::Right);
   }

@@ -29,8 +29,8 @@ void draw_points_row(const Chrome& chrome, TaskSet& set, Ui& ui, Rect row) {
     return info.has_turns && set.place(info.name) > 0;
   });
   set.counts_turns = set.counts_turns && has_turns;
-  if (has_turns && ui.button(row.cut_right(ui.button_width("Turns are practice")),
-                             {"set.turns", set.counts_turns ? "Turns earn points" : "Turns are practice",
+  if (has_turns && ui.button(row.cut_right(ui.button_width("Challenges: practice")),
+                             {"set.turns", set.counts_turns ? "Challenges: graded" : "Challenges: practice",
                               text::kTurnsTip, "", Icon::None, Button::Style::Plain}))
     set.counts_turns = !set.counts_turns;
   if (!set.practice.empty()) return draw_practice_note(chrome, set, ui, row);
@@ -38,7 +38,7 @@ void draw_points_row(const Chrome& chrome, TaskSet& set, Ui& ui, Rect row) {
   const Pen pen = ui.semibold(type::kSmall, ui.theme().warning);
   const char* warning =
       ui.narrow() ? "Nothing to submit."
-      : has_turns ? "Students will have nothing to submit. Add an exercise, or let turns earn points."
+      : has_turns ? "Students will have nothing to submit. Add an exercise, or grade the challenges."
                   : "Students will have nothing to submit. Add an exercise if you want grades.";
   draw_text(ui.list(), pen, {row.x, row.center().y}, fitted(pen, warning, row.w - 8));
   ui.region("set.warning", row);
@@ -93,7 +93,7 @@ void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& co
   fields.cut_left(8);
   write(fields, "set.id", text::kSetId, making.set.id);
   const Pen pen = ui.regular(type::kSmall, theme.muted);
-  const std::string told = std::to_string(count) + (count == 1 ? " task" : " tasks");
+  const std::string told = std::to_string(count) + (count == 1 ? " item" : " items");
   draw_text(ui.list(), pen, {words.x, words.center().y}, fitted(pen, told, words.w));
 }
 

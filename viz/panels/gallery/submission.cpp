@@ -80,21 +80,22 @@ Says says_of(const Chrome& chrome, const WorkCount& tally) {
     const bool has_only_turns =
         tally.turns > 0 && tally.open.empty() && tally.solved.empty() && tally.late.empty();
     says.before.emplace_back(
-        has_only_turns ? "Turns that were won without an ID count for this one. Nothing is uploaded."
-                       : text::kMadeFromId);
+        has_only_turns
+            ? "Challenges that you solved before entering an ID still count. Nothing is uploaded."
+            : text::kMadeFromId);
     if (!tally.solved.empty()) says.after.emplace_back(text::kSolvedByNobody);
     return says;
   }
   if (!chrome.replaced_student.empty()) {
     says.after.push_back(
         "This computer has work under the ID " + chrome.replaced_student +
-        ". Was that a typo? Turns and reading can be moved to the new ID. Exercises that were made "
-        "from the old one have to be solved again.");
+        ". Was that a typo? Your challenges and lessons can be moved to the new ID. Exercises that were "
+        "generated from the old ID must be solved again.");
     return says;
   }
   if (tally.turns > 0)
     says.after.push_back(
-        base::text("Turns won without Show me: ", tally.own_attacks, " of ", tally.turns, '.'));
+        base::text("Challenges solved without Show me: ", tally.own_attacks, " of ", tally.turns, '.'));
   if (!tally.solved.empty()) says.after.push_back("Solved: " + with_full_stop(tally.solved));
   if (says.after.empty()) says.after.emplace_back(text::kNoneSolved);
   if (!tally.late.empty())

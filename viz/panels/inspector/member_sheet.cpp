@@ -206,7 +206,7 @@ void draw_state(const Frame& frame, const MemberView& member, ValueLinks& links,
         "leader",
         "leader",
         name_or_none(frame, status.soft_state.leader),
-        "The server that this one takes for the leader.",
+        "Who this server thinks the leader is.",
         {status.soft_state.leader}}}};
   Ui& ui = sheet.ui;
   const Theme& theme = ui.theme();

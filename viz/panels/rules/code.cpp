@@ -194,7 +194,8 @@ struct CodeColumn : CardColumn {
     if (!page.note.empty()) paragraph(ui.regular(type::kBody, theme.muted), page.note, "code.note");
     if (page.rule && room.selection.rulebook.silent == page.rule && cache.chosen == page.rule) {
       paragraph(ui.medium(type::kBody, theme.warning),
-                Words("It will not fire soon. ") + lab::rule_text(*page.rule).provoke, "code.provoke");
+                Words("This rule will not fire soon. ") + lab::rule_text(*page.rule).provoke,
+                "code.provoke");
     }
     CodeLinks row{ui, draws, x, width, y};
     for (std::size_t i = 0; i < page.path.size(); ++i) {
@@ -300,7 +301,7 @@ struct CodeColumn : CardColumn {
     const bool is_hidden = room.selection.guide.asked || room.frame.rule_access == RuleAccess::Text;
     paragraph(ui.regular(type::kBody, theme.muted),
               is_hidden ? "Decisions are hidden until you have answered. You can still read about a topic."
-                        : "Step or play to see the line that decides, or read about a topic.",
+                        : "Step or play to see the code behind each decision, or read about a topic.",
               "code.note");
     CodeLinks row{ui, draws, x, width, y};
     for (const lab::MarkEntry& entry : lab::mark_entries()) {

@@ -24,7 +24,7 @@ struct RuleCard : CardColumn {
   bool has_other_rules() const { return lit != nullptr && room.frame.rules->rules.size() > 1; }
 
   void head() {
-    Words words("Has not just fired");
+    Words words("Did not fire in this step");
     if (!room.frame.rules) words = "Rule";
     const LitRules* all = room.frame.rules.get();
     const bool has_others = has_other_rules();
@@ -77,8 +77,8 @@ struct RuleCard : CardColumn {
 
   void remarks() {
     if (view.silent == rule.rule && view.chosen == rule.rule) {
-      paragraph(ui.medium(type::kBody, theme.warning), Words("It will not fire soon. ") + rule.provoke,
-                "rules.provoke");
+      paragraph(ui.medium(type::kBody, theme.warning),
+                Words("This rule will not fire soon. ") + rule.provoke, "rules.provoke");
     }
     // The section's heading may have scrolled away.
     Words place = Words(lab::section_of(rule.rule).title) + ", " + rule.source;

@@ -142,7 +142,7 @@ struct RuleEditor : CardColumn {
     const LitRuling* lit = room.frame.rules ? room.frame.rules->find(rule.condition) : nullptr;
     if (!is_changed) return;
     if (lit == nullptr)
-      return paragraph(ui.regular(type::kSmall, theme.muted), "Not used just now.", "rules.editor.at");
+      return paragraph(ui.regular(type::kSmall, theme.muted), "Not used in this step.", "rules.editor.at");
     const Words where =
         "At " + server_name(room.frame, lit->ruling.node) + ", " + text::seconds(lit->time_us) + " s";
     const Words values =

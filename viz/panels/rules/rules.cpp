@@ -228,9 +228,9 @@ void draw_rules_head(const DockRoom& room, Rect row) {
   if (lit == nullptr) {
     words = "No rule lights up until you have answered.";
   } else if (room.chrome.playing && room.selection.rulebook.frozen) {
-    words = "Held still while you are in this panel.";
+    words = "Updates pause while you use this panel.";
   } else if (lit->message != 0) {
-    words = lit->rules.empty() ? "No rule would receive this message now." : "The selected message";
+    words = lit->rules.empty() ? "No rule would handle this message now." : "The selected message";
   } else if (lit->server != raft::kNone) {
     words = (lit->rules.empty() ? "No recent decision by " : "Decisions of ") +
             server_name(room.frame, lit->server);

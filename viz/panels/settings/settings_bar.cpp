@@ -225,8 +225,8 @@ bool take_chip(const SettingsRoom& room, const Chip& chip, const Rect& area, con
   ui.listed().is_switch = chip.is_switch();
   ui.listed().disabled = !may_change;
   ui.tooltip(chip.warning.empty() ? info.help : std::string_view(chip.warning),
-             !may_change             ? "Fixed for this task"
-             : room.other != nullptr ? "Changes B alone"
+             !may_change             ? "Settings are locked"
+             : room.other != nullptr ? "Changes only B"
                                      : "");
   if (!may_change) return false;
   if (it.clicked && chip.is_of_rules && room.varied == nullptr) {

@@ -109,10 +109,10 @@ void draw_sites_popup(const SettingsRoom& room, const lab::SettingInfo& info, bo
   const Vec2 window = vec(ImGui::GetIO().DisplaySize);
   const float width = std::min(400.0F, window.x - 16);
   const float row = ui.narrow() && window.y > 600 ? kTouchTarget : 30;
-  const std::string_view note = !view.error_of.empty()
-                                    ? std::string_view(view.error)
-                                    : "Pick regions, or type any names with commas between them. "
-                                      "Servers are placed at the sites in turn.";
+  const std::string_view note =
+      !view.error_of.empty() ? std::string_view(view.error)
+                             : "Pick regions, or type any names with commas between them. Servers are "
+                               "assigned to the sites round-robin.";
   const Pen small = ui.regular(type::kSmall, theme.muted);
   const Pen note_pen = view.error_of.empty() ? small : ui.regular(type::kSmall, theme.bad);
   const float note_height = std::max(wrapped_height(small, width - 28, note), 2 * small.size) + 8;

@@ -142,7 +142,7 @@ void draw_safety_mark(const Frame& frame, Selection& selection, Ui& ui, Rect row
   const Words word = safety_word(frame, run);
   const Rect mark = row.cut_right(safety_mark_width(frame, ui, run));
   const Item it = ui.item("safety", mark);
-  ui.call(safe && is_changed ? Words("No harm so far in this run")
+  ui.call(safe && is_changed ? Words("No safety violation so far in this run")
           : safe             ? "Safe: all " + digits(frame.properties.size()) + " safety checks hold"
                              : Words("Violated: ") + frame.broken.front().property,
           selection.violation);

@@ -55,7 +55,7 @@ std::string first_failure(const lab::Played& played) {
   for (const lab::Verdict& verdict : played.verdicts) {
     if (!verdict.met) return base::text("expected that ", verdict.expectation, ", but ", verdict.why);
   }
-  return played.violations.empty() ? "`raftarium run` tells why" : R"(it has a violation, but no "harm")";
+  return played.violations.empty() ? "`raftarium run` shows why" : R"(it has a violation, but no "harm")";
 }
 
 void check_answer_variant(const lab::Answer& answer, std::size_t number, EventBudget& budget,
@@ -163,7 +163,7 @@ lab::Timeline check_steps(const lab::AnswerVariant& variant, const AnswerRun& ru
         return flight.second.message.from == point.server && flight.second.message.to == point.to;
       };
       if (point.to != raft::kNone && std::ranges::none_of(timeline.world().flights(), is_it))
-        report("step ", i + 1, " points at a message that is not on its way");
+        report("step ", i + 1, " points at a message that is not in flight");
     }
   }
   return timeline;
@@ -211,7 +211,7 @@ std::vector<std::string> check(const lab::Answer& answer, EventBudget& budget) {
     problems.push_back(base::text(
         name, ": the check ends here: ", budget.refusal(), "; ",
         searches
-            ? R"(allow fewer moves in the turn, or shorten its "solution" or the scenario's "duration")"
+            ? R"(allow fewer moves in the challenge, or shorten its "solution" or the scenario's "duration")"
             : R"(shorten the scenario's "duration", or split the chapter)"));
     return problems;
   }

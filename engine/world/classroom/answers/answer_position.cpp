@@ -58,7 +58,7 @@ base::Status read_switch_in_link(const lab::Puzzle& puzzle, const lab::LinkParts
     if (one.round == link.value(name)) index = rounds.size();
     rounds.push_back(one.round);
   }
-  if (rounds.empty()) return base::Error{base::text("link: ", name, ": this turn has no switches")};
+  if (rounds.empty()) return base::Error{base::text("link: ", name, ": this challenge has no switches")};
   if (!index) return wrong_value(name, "one of " + base::listed(rounds, "or"), link.value(name));
   return {};
 }
@@ -105,7 +105,7 @@ base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const l
   AnswerPosition position{variant.value_or(link.has("without") ? variant_without_rule(run) : run.usual)};
   for (const char* name : {"moves", "challenge", "solver", "hint", "off", "on"}) {
     if (link.has(name) && !run.puzzle)
-      return base::Error{base::text("link: ", name, ": this answer has no turn")};
+      return base::Error{base::text("link: ", name, ": this answer has no challenge")};
   }
   if (read && run.puzzle) read = read_puzzle_in_link(*run.puzzle, link, position);
   if (read) read = read_choice_in_link(run, link, position);

@@ -122,7 +122,8 @@ base::Result<std::string> to_link(const std::vector<OwnTask>& tasks) {
     return base::Error{base::text('"', base::one_line(tasks[0].name),
                                   "\" is too long for a link; give your students the file")};
   if (!folded)
-    return base::Error{base::text("these ", tasks.size(), " tasks are too long for one link", kInstead)};
+    return base::Error{
+        base::text("these ", tasks.size(), " lessons and exercises are too long for one link", kInstead)};
   return std::string(kMark) + *folded;
 }
 

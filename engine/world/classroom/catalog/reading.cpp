@@ -135,7 +135,7 @@ base::Result<Reading> built_in_reading(const std::string& name) {
     if (reading.name == name) return std::move(reading);
     names.push_back(reading.name);
   }
-  return base::Error{base::text("unknown reading \"",
+  return base::Error{base::text("unknown chapter or answer \"",
                                 base::printable(base::beginning(name, kMaxQuotedName)), '"',
                                 json::did_you_mean(name, names))};
 }

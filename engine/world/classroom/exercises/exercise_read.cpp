@@ -119,16 +119,16 @@ class Reader {
       fields_.miss("", {"answers", "goals", "repair"},
                    R"(expected "answers" to choose from, or "goals" to reach, or a rule to "repair")");
     if (exercise_.answers.empty() != exercise_.question.empty())
-      fields_.miss("", {"question", "answers"}, "\"question\" and \"answers\" need each other");
+      fields_.miss("", {"question", "answers"}, "\"question\" and \"answers\" must be given together");
     if (exercise_.reasons.empty() != exercise_.second_question.empty() ||
         (exercise_.answers.empty() && !exercise_.reasons.empty()))
       fields_.miss("", {"second_question", "reasons"},
-                   "\"second_question\" and \"reasons\" need each other, and a \"question\"");
+                   "\"second_question\" and \"reasons\" must be given together, and with a \"question\"");
     if (exercise_.answers.size() == 1)
       fields_.complain("answers", "expected at least two answers, got one");
     if (exercise_.goals.empty() != (exercise_.par == 0) && exercise_.impossible.empty())
       fields_.miss("", {"goals", "par"},
-                   "\"goals\" and \"par\", how many acts are enough, need each other");
+                   "\"goals\" and \"par\", the number of actions needed, must be given together");
   }
 
   // A level brings its own cluster and questions.
@@ -251,12 +251,13 @@ class Reader {
     answer.why = fields_.text(value, path, "why", kMaxText, true);
     answer.place = all.size();
     for (const lab::TaskChoice& other : all) {
-      if (other.says == answer.says) fields_.complain(path, "two answers say the same");
+      if (other.says == answer.says) fields_.complain(path, "two answers have the same text");
     }
     if (value.count("if") + value.count("bug") + value.count("row") + value.count("right") != 1)
       return fields_.miss(
           path, {"if", "bug", "row", "right"},
-          "expected \"if\", what is so when it is right, or a \"bug\", or an experiment's \"row\", or \"right\"");
+          "expected \"if\", the condition under which the answer is right, or a \"bug\", or an experiment's "
+          "\"row\", or \"right\"");
     if (value.contains("right")) {
       answer.right = fields_.truth(value, path, "right").value_or(false);
     } else if (value.contains("row")) {

@@ -186,7 +186,7 @@ std::string wrong_with_start(const Exercise& exercise, bool searches) {
   const auto work = perform(exercise, {*found.solution, "", ""});
   if (!work || !judge(exercise, *work).solved)
     return {};  // it needs a move that the exercise does not allow
-  return "it is called impossible, but the goal can be reached in " +
+  return "the exercise is marked as impossible, but the goal can be reached in " +
          base::counted(count_moves(*found.solution), "move");
 }
 
@@ -321,7 +321,7 @@ lab::Resumable<Judgement> judge_round(const Exercise& exercise, const Work& work
   if (exercise.is_by_hand() && work.answer == kCannotBeDone) {
     if (work.recording) judgement.refused = not_its_own(exercise, *work.recording);
     judgement.solved = !exercise.impossible.empty() && judgement.refused.empty();
-    judgement.says = exercise.impossible.empty() ? "It can be done. Look for the moves."
+    judgement.says = exercise.impossible.empty() ? "It can be done. Keep looking for the right moves."
                                                  : "Right. " + exercise.impossible;
     co_return judgement;
   }
@@ -531,7 +531,7 @@ std::vector<std::string> check(const Exercise& exercise, std::size_t students) {
       } else if (s == 0 && !judgement.solved) {
         complain(name + " does not solve it: " + judgement.says);
       } else if (s == 0 && judgement.acts > own.par) {
-        complain(name + " takes " + std::to_string(judgement.acts) + " acts, more than par");
+        complain(name + " takes " + std::to_string(judgement.acts) + " actions, more than par");
       } else if (s > 0 && judgement.solved) {
         complain(name + " solves it");
       } else if (s > 0 && !judgement.says.contains(sample.hears)) {

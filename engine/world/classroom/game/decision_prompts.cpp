@@ -193,7 +193,7 @@ class PromptWriter {
     if (message_.commit <= state_.commit) {
       because(Situation::CommitStays,
               say("leaderCommit is ", message_.commit, ", which is not above your commitIndex ",
-                  state_.commit, ". To have an entry is not to know that it is committed."));
+                  state_.commit, ". Having an entry does not mean that it is committed."));
     } else if (message_.commit > last_new()) {
       because(Situation::CommitBounded,
               say("leaderCommit is ", message_.commit,

@@ -20,16 +20,17 @@ constexpr const char* kCountsOldVotes = "term < currentTerm and not (isReply and
 // In the order of MistakeKind. Each of the first ten acts like a lost, late or repeated message, or like a restart, and
 // Raft's safety depends on none of those (§2).
 constexpr std::array<MistakeText, kMistakeKinds> kMistakeTexts{{
-    {"You agree to nothing, so it is as if the message were lost. A later one has to tell you the new term."},
+    {"You agree to nothing, so it is as if the message were lost. You have to learn the new term from a later "
+     "message."},
     {"Stepping down is always safe, as a restart is. The cluster may need another election."},
     {"The term has no leader until you count your votes again, or a new election has to begin."},
     {"You cannot win, because a majority has voted for the leader. Your next election may depose it."},
-    {"A refused vote elects nobody. The candidate needs another voter, or another election."},
+    {"Rejecting a vote request is always safe. The candidate needs another voter, or another election."},
     {"Your reply carries your own term, in which this vote is allowed. Another candidate may have needed it."},
     {"The leader counts no copy on your server, and has to send its request again."},
     {"The entries stay in your log, and you only apply them later."},
     {"The same request is rejected again, so the follower catches up later."},
-    {"The follower skips the entries that it already has, so they were sent in vain."},
+    {"The follower skips the entries that it already has, so sending them was wasted work."},
 
     {"answer requests of a higher term without adopting it", "steps_down",
      "term > currentTerm and isReply"},

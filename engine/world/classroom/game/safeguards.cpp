@@ -30,7 +30,7 @@ class Safeguards {
     if (point_.kind == DecisionPoint::Kind::VoteReply) return of_leader(you_);
     if (point_.kind == DecisionPoint::Kind::AppendReply) return of_commit();
     if (now_.soft_state.role != raft::Role::Follower)
-      return "Only a follower takes entries, so your server ignored the request.";
+      return "Only a follower accepts entries, so your server ignored the request.";
     switch (kind) {
       case MistakeKind::DeletesNeedlessly:
         return of_deletion();

@@ -166,26 +166,26 @@ const sim::Request* harmed_write(const sim::World& world) {
 
 std::string harm_in_words(const sim::World& world) {
   if (const sim::Request* write = lost_write(world))
-    return base::text("A client was told that ", assignment_in_words(*write),
-                      " is saved, and now no server has it.");
+    return base::text("The write ", assignment_in_words(*write),
+                      " was acknowledged, but now no server has it.");
   if (const sim::Request* write = write_that_read_missed(world))
-    return base::text("A client was told that ", assignment_in_words(*write), " is saved. Now it reads ",
+    return base::text("The write ", assignment_in_words(*write), " was acknowledged. Now a client reads ",
                       write->key(), " from the leader, ",
                       world.name(world.requests()[world.requests().size() - 1].answered_by),
                       ", and is told that there is no ", write->key(), '.');
   const sim::Violation& violation = world.violations().front();
   if (const sim::Request* write = write_that_leader_lacks(world))
     return base::text(world.name(world.leader()), " now leads without ", assignment_in_words(*write),
-                      ", although a client was told that it is saved.");
+                      ", although that write was acknowledged.");
   std::string harm = base::text("The check for ", sim::describe(violation.property), " has failed");
   if (violation.property == sim::Property::LeaderCompleteness)
-    harm = "The new leader lacks an entry that was committed, but not yet confirmed";
+    harm = "The new leader lacks an entry that was committed, but not yet acknowledged";
   if (violation.property == sim::Property::ElectionSafety) harm = "One term has had two leaders";
   if (violation.property == sim::Property::StateMachineSafety)
     harm = "Two servers have applied different entries at the same index";
   if (violation.property == sim::Property::Linearizability)
-    harm = "Two writes were confirmed in an impossible order";
-  return base::text(harm, ". That is unsafe too.");
+    harm = "Two writes were acknowledged in an impossible order";
+  return base::text(harm, ". That is also a safety violation.");
 }
 
 }  // namespace raftarium::classroom

@@ -167,10 +167,10 @@ std::string first_difference(const Attack& broken, const Attack& whole) {
     const std::vector<std::string> before = captions_of_move(broken, move);
     const std::vector<std::string> now = captions_of_move(whole, move);
     if (const std::string added = first_new(now, before); !added.empty())
-      return base::text("It first changes move ", move + 1, ": ", added);
+      return base::text("The rule first affects move ", move + 1, ": ", added);
     // The winning move always has more captions, which tell of the harm.
     if (move + 1 < broken.moves.size() && !first_new(before, now).empty())
-      return base::text("It first changes move ", move + 1, '.');
+      return base::text("The rule first affects move ", move + 1, '.');
   }
   return {};
 }
@@ -183,7 +183,7 @@ std::string fate_of(const sim::Request& harmed, const sim::World& world) {
     is_confirmed = is_confirmed || (request.state == sim::RequestState::Committed && !request.is_read() &&
                                     assignment_in_words(request) == assignment_in_words(harmed));
   }
-  if (!is_confirmed) return "No client was told that " + assignment_in_words(harmed) + " is saved.";
+  if (!is_confirmed) return "The write " + assignment_in_words(harmed) + " was never acknowledged.";
   if (outlook_of(world).threat() != nullptr) return {};
   return "Every server that could win an election has " + assignment_in_words(harmed) + '.';
 }

@@ -33,7 +33,7 @@ class PuzzleCheck {
   std::string with_left_out(const std::string& problem) const {
     const std::string actions = left_out_actions(answer_, position_us_);
     return actions.empty() ? problem
-                           : problem + ". A turn leaves out these actions of its scenario: " + actions;
+                           : problem + ". A challenge leaves out these actions of its scenario: " + actions;
   }
 
   void check_switches() {
@@ -122,11 +122,12 @@ class PuzzleCheck {
     };
     // A repair may stop the attacks that won before, and open a hole of its own.
     const auto must_lose = [&](const lab::Moves& moves, bool wins) {
-      return !wins ||
-             fail("with the right option, another line reaches the goal: " + lab::labels_of(moves, names_));
+      return !wins || fail("with the right option, another sequence of moves reaches the goal: " +
+                           lab::labels_of(moves, names_));
     };
     if (search(Rules::Broken, count) && search(Rules::Repaired, must_lose) && 2 * winning >= attacks)
-      fail(base::text("expected that most lines fail, but ", winning, " of ", attacks, " reach the goal"));
+      fail(base::text("expected most sequences of moves to fail, but ", winning, " of ", attacks,
+                      " reach the goal"));
   }
 
   const lab::Answer& answer_;

@@ -131,7 +131,7 @@ void ConsequenceTeller::tell(const sim::World& world, std::string first,
     if (request.state == seen_.requests[i] || request.is_read()) continue;
     rules_.add(lab::SheetRule::Commit, request.state == sim::RequestState::Committed);
     say(request.state == sim::RequestState::Committed
-            ? "The client is told that " + assignment_in_words(request) + " is saved."
+            ? "The write " + assignment_in_words(request) + " is acknowledged."
             : "The client gives up on " + assignment_in_words(request) + '.');
   }
   seen_ = std::move(now);

@@ -200,7 +200,7 @@ base::Result<Submission> read_links(const std::string& file, std::string_view te
     std::move(one->turns.begin(), one->turns.end(), std::back_inserter(all.turns));
     if (all.turns.size() > kMaxSubmittedTurns)
       return base::Error{file + ": expected links to at most " + std::to_string(kMaxSubmittedTurns) +
-                         " turns"};
+                         " challenges"};
   }
   return all;
 }
