@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Retakes every screenshot of the manual and the README's animations, in assets/docs.
+"""Retakes every screenshot and animation of the manual and the README, in assets/docs.
 
     tour.py path/to/raftarium-desktop [--only NAME]
 
@@ -20,7 +20,7 @@ from support.real_cluster import Cluster, reserved_ports  # noqa: E402
 
 FOLDER = ROOT / "assets" / "docs" / "students" / "tour"
 COLOURS = 192
-WIDE, TELEPHONE = (1280, 800), (390, 664)
+WIDE = (1280, 800)
 LINK_PREVIEW = (1280, 670)  # sites crop a preview to 1.91:1
 NEW_USER = ""  # in place of a scenario: the welcome page
 
@@ -43,8 +43,6 @@ PICTURES = [
     ("ask", "?answer=longest-log&without&step=5", 0.0, LINK_PREVIEW, [], []),
     ("stage", "split_brain", 2.809, WIDE, [], ["stage", "panel.caption"]),
     ("torn_write", "?answer=wal&step=2", 0.0, WIDE, [], ["stage", "panel.caption"]),
-    ("inspector", "split_brain", 3.2, WIDE, ["click tab.member"], ["tab.story", "panel.inspector"]),
-    ("story", "leader_crash", 2.0, WIDE, [], ["tab.story", "panel.story"]),
     ("rules", "?answer=longest-log&step=4&code", 0.0, WIDE, ["click tab.rules"], ["tab.rules", "panel.rules"]),
     ("code", "?answer=longest-log&step=4&code", 0.0, WIDE, [], []),
     ("counterexample", "?scenario=leader_crash&paused", 0.0, WIDE,
@@ -55,23 +53,16 @@ PICTURES = [
       "click rules.verdict.replay", "await your_rule.", "key space", "key End", "key shift+o", "away"], []),
     ("game", "?exercise=play_elections", 0.0, WIDE,
      [*turns("1 2", "1 2", "1", "2", "1 2 4", "1 2", "1 3", "1 3", "1 2", "1 2"), "away"], []),
-    ("logs", "split_brain", 2.8, WIDE, ["click tab.logs"], ["tab.logs", "panel.dock"]),
-    ("causes", "leader_crash", 2.0, WIDE, ["click stage.sequence", "settle", "point sequence line.2"], ["stage"]),
-    ("disk", "slow_disk", 2.0, WIDE, ["key 1", "click tab.disk"], ["tab.logs", "panel.dock"]),
-    ("clients", "stale_read", 4.0, WIDE, ["click tab.clients"], ["tab.logs", "panel.dock"]),
-    ("metrics", "leader_crash", 6.0, WIDE, ["click tab.metrics"], ["tab.logs", "panel.dock"]),
-    ("timeline", "leader_crash", 3.0, WIDE, ["key Home", "key e", "key 3", "key c", "key e"], ["panel.timeline"]),
     ("settings", "first_election", 1.0, WIDE, ["click settings.all", "away"], []),
     ("comparison", "disruptive_returner", 5.1, WIDE, ["click view.compare", "away"], []),
     ("experiment", "three_sites", 0.0, WIDE,
      ["click view.measure", "finish", "click experiment.variants",
       "click experiment.vary.election_timeout", "finish"], []),
     ("edit_logs", "first_election", 1.0, WIDE, ["click view.logs", "click table.figure_7", "click table.elect"], []),
-    ("telephone", "?scenario=split_brain&t=2809000&paused&nonstop&controls=few", 0.0, TELEPHONE, [], []),
 ]
 
 
-# The README's first animation: the user pauses, writes, and drops one AppendEntries. Each click is a region, and the
+# The README's animation: the user pauses, writes, and drops one AppendEntries. Each click is a region, and the
 # seconds for which its result is shown.
 BY_HAND = "?scenario=new_cluster&t=2s&paused", (1100, 760)
 BY_HAND_CLICKS = [("transport.play", 0.8), ("member.{leader}", 0.5), ("offer.propose", 1.0), ("deliver_next", 1.5),
@@ -80,8 +71,8 @@ RUNNING_FRAMES = 8  # before the pause
 POINTER_FRAMES, POINTER_FRAME_S = 5, 0.07  # on the way to each click
 POINTER = "path 'M 0,0 L 0,22 6,17 10,26 14,24 10,16 17,16 Z'"  # a screenshot has no pointer, so one is drawn
 
-# Its second animation. It begins in a turn, after the first move and with S1's moves offered. Then come the
-# winning move and the repair.
+# The manual's animation of a round. It begins in the challenge, after the first move and with S1's moves offered.
+# Then come the winning move and the repair.
 ROUND = "?answer=invent-better-log&moves=", (1100, 690)
 ROUND_OPENING = ["click member.1", "click offer.heal", "await card.made.1 card.move", "settle", "click member.1",
                  "await offer.timeout"]
@@ -97,9 +88,6 @@ def perform(desktop, act):
     pictures = desktop.state()["view"]["pictures"]
     if verb == "click":
         desktop.click(what)
-    elif verb == "point":  # on a member's line in the diagram
-        diagram, line = what.split()
-        desktop.xdotool("mousemove", desktop.place(diagram, 0.3)[0], desktop.place(line)[1])
     elif verb == "away":  # so that no tooltip is shown
         desktop.xdotool("mousemove", 2, 2)
     elif verb == "finish":
@@ -141,8 +129,7 @@ def take(program, picture):
             desktop.focus()
             for act in acts:
                 perform(desktop, act)
-            if not any(act.startswith("point") for act in acts):
-                desktop.xdotool("mousemove", 2, 2)
+            desktop.xdotool("mousemove", 2, 2)
             state = desktop.settled()
             crop = []
             if kept:

@@ -258,7 +258,7 @@ def test_an_answer_has_its_steps_and_its_switch(studio):
 
 
 def test_the_guides_chapter_is_drawn_with_its_question(studio):
-    guide = (ROOT / "assets/docs/authors/chapters.md").read_text(encoding="utf-8")
+    guide = (ROOT / "assets/answers/README.md").read_text(encoding="utf-8")
     (studio.folder / "week3.md").write_text(guide.split("````markdown\n")[1].split("````")[0], encoding="utf-8")
     assert "Only S1 gets a majority." in " ".join(studio.texts("week3.md"))
     harm = " ".join(studio.texts("week3.md", "--answer", "1&without"))

@@ -128,7 +128,7 @@ def test_share_warns_of_a_failing_lesson_and_of_a_long_link(call):
 
 @pytest.mark.parametrize("fence", ["raftarum", "yaml", ""])
 def test_share_repeats_the_warnings_of_the_check(call, fence):
-    chapter = examples_in("assets/docs/authors/chapters.md")[0].replace("```raftarium", "```" + fence)
+    chapter = examples_in("assets/answers/README.md")[0].replace("```raftarium", "```" + fence)
     for words in (["lesson", "check"], ["share"], ["share", "split_vote"]):
         call([*words, write("week3.md", chapter)], 0, "needs its own ```raftarium fence")
 
@@ -178,7 +178,7 @@ def test_a_block_that_is_not_closed_is_reported_at_its_fence(call, rest):
 
 
 def test_the_guides_chapter_is_checked_and_shared(call):
-    guide = (ROOT / "assets/docs/authors/chapters.md").read_text(encoding="utf-8")
+    guide = (ROOT / "assets/answers/README.md").read_text(encoding="utf-8")
     chapter = guide.split("````markdown\n")[1].split("````")[0]
     assert len(chapter.splitlines()) <= 12
     call(["lesson", "check", write("week3.md", chapter)], 0, "ok week3  1 question, 1 with steps: Week 3")
@@ -219,17 +219,16 @@ def examples_in(page):
 
 
 def test_all_examples_of_chapters_pass_with_either_fence(call):
-    guide = "".join(examples_in("assets/docs/authors/chapters.md"))
+    guide = "".join(examples_in("assets/answers/README.md"))
     for text in (guide, "---\ntitle: Week 3\n---\n" + guide.split("\n", 1)[1].replace("```raftarium", "```json"),
                  guide.replace("Only S1", "\u0434" * 80)):
         checked = call(["lesson", "check", write("week3.md", text)])
         assert checked.stdout == "ok week3  4 questions, 4 with steps: Week 3\n"
         assert call("share week3.md").stdout.startswith("?lesson=week3#t=")
-    call(["lesson", "check", write("one.md", examples_in("assets/answers/README.md")[0])], 0, "1 with steps")
 
 
 def test_typographic_quotes_are_the_only_complaint(call):
-    for text in ("".join(examples_in("assets/docs/authors/chapters.md")),
+    for text in ("".join(examples_in("assets/answers/README.md")),
                  '# A\n## B\n```raftarium\n{"raftarium": 8, "title": "C", "duration": "1s"}\n```\n'):
         done = call(["lesson", "check", write("word.md", re.sub('"(.*?)"', "\u201c\\1\u201d", text))], 2)
         assert all("expected straight double quotes" in line for line in done.stderr.splitlines())

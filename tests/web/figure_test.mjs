@@ -64,7 +64,7 @@ test('is calm, shares its files, and costs nothing out of sight', async (tools) 
 });
 
 test('in the sandbox that the manual gives, the laboratory that it opens can save files', async (tools) => {
-  const manual = readFileSync(new URL('../../assets/docs/authors/figures.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../assets/docs/authors/sharing.md', import.meta.url), 'utf8');
   const sandbox = /`(allow-scripts [^`]*)`/.exec(manual)[1];
   const site = await host(tools.folder, (path, response) => path === '/mine' &&
     Boolean(response.writeHead(200, { 'Content-Type': 'text/html' }).end(`<link rel="icon" href="icon.svg">
@@ -147,8 +147,8 @@ test('a replay of moves by hand stops at its note, on a page of another origin',
 });
 
 test("each parameter in the manual's table has its effect", async (tools) => {
-  const manual = readFileSync(new URL('../../assets/docs/authors/figures.md', import.meta.url), 'utf8');
-  const table = /^## URL parameters[^]*?^## /m.exec(manual)[0].match(/^\| `.*?\|/gm);
+  const manual = readFileSync(new URL('../../assets/docs/authors/sharing.md', import.meta.url), 'utf8');
+  const table = /^### URL parameters[^]*?^### /m.exec(manual)[0].match(/^\| `.*?\|/gm);
   const page = await (await tools.context({ viewport: { width: 700, height: 700 }, colorScheme: 'light' }))
     .context.newPage();
   const look = async (query) => {

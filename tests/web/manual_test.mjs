@@ -77,7 +77,7 @@ test('its pages fit a phone, show their pictures and pass axe', served(async ({ 
   for (const [width, height, colorScheme] of [[390, 664, 'light'], [1280, 800, 'dark']]) {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
-    await page.goto(`${url}manual/authors/figures.html`);
+    await page.goto(`${url}manual/authors/sharing.html`);
     await picture({ page }, `manual-${width}`);
     await page.evaluate(axe);
     const { violations } = await page.evaluate('axe.run({ preload: false })');

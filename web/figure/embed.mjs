@@ -1,5 +1,5 @@
 // A figure in a frame (figure.html, to which ?embed=1 leads): reads the address, carries out the article's messages,
-// and reports events to it. assets/docs/authors/figures.md describes both.
+// and reports events to it. assets/docs/authors/sharing.md describes both.
 /* global createProgram */
 
 import { elementClass, eventNames, ofColours, ofScene } from './element.mjs';

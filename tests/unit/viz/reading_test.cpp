@@ -13,7 +13,7 @@ namespace {
 
 // The example of the manual's "Write a chapter", with a second question.
 std::string chapter_of_guide() {
-  const std::string guide = *json::read_given_file("assets/docs/authors/chapters.md");
+  const std::string guide = *json::read_given_file("assets/answers/README.md");
   const std::size_t from = guide.find("# Week 3");
   return guide.substr(from, guide.find("````", from) - from) +
          "## Is <b>that</b> all?\n**It is.**\n```raftarium\n"

@@ -481,7 +481,7 @@ TEST_SUITE("Invent Raft on the screen") {
   }
 
   TEST_CASE("a teacher's round shows its question, and no sheet until that has a line") {
-    const std::string guide = *json::read_given_file("assets/docs/authors/chapters.md");
+    const std::string guide = *json::read_given_file("assets/answers/README.md");
     const std::size_t from = guide.find("## How many votes");
     const std::string chapter = "# Mine\n" + guide.substr(from, guide.find("````", from) - from);
     for (const Vec2 size : {Vec2{1280, 800}, {390, 664}}) {

@@ -16,13 +16,13 @@ struct ManualTopic {
 namespace topic {
 inline constexpr ManualTopic kContents{"Manual", "index.html"};
 inline constexpr ManualTopic kGlossary{"Glossary", "students/glossary.html"};
-inline constexpr ManualTopic kScreen{"The screen", "students/screen.html"};
+inline constexpr ManualTopic kScreen{"Run a cluster", "students/screen.html"};
 inline constexpr ManualTopic kLessons{"Lessons", "students/screen.html#lessons"};
 inline constexpr ManualTopic kAsking{"Ask about Raft", "students/asking.html"};
 inline constexpr ManualTopic kRules{"The rules", "students/rules.html"};
-inline constexpr ManualTopic kCode{"The code", "students/code.html"};
+inline constexpr ManualTopic kCode{"The code", "students/rules.html#read-the-code"};
 inline constexpr ManualTopic kComparisons{"Comparisons", "students/settings.html#compare-two-runs"};
-inline constexpr ManualTopic kRecordings{"Recordings", "students/checking.html#the-stage"};
+inline constexpr ManualTopic kRecordings{"Recordings", "students/checking.html#watch-a-failure"};
 inline constexpr ManualTopic kTables{"Tables of logs", "students/logs.html#edit-logs"};
 inline constexpr ManualTopic kExperiments{"Experiments", "engineers/experiments.html"};
 inline constexpr ManualTopic kIncidents{"Incidents", "operators/incidents.html"};
