@@ -32,8 +32,9 @@ def links(tree):
             file, _, anchor = match[1].partition("#")
             if re.match(r"[a-z]+:", file):
                 continue
-            if file.startswith("?") and path.startswith(("assets/answers/", "tests/released/")):
-                continue  # leads into the laboratory; the check of its chapter follows it
+            if file.startswith("?") and path.startswith("tests/released/"):
+                continue  # these files stay as their release had them
+            file = re.sub(r"(?<=.)\?.*", "", file)  # the laboratory follows the query, and GitHub the file
             target = posixpath.normpath(posixpath.join(posixpath.dirname(path), file)) if file else path
             if not _exists(tree, target):
                 found.append(Finding(path, line_at(text, match.start()), f"{match[1]}: there is no {target}"))

@@ -233,6 +233,7 @@ def test_broken_link():
     expect(rule, {**there, "d.md": "[b](a/b.md#a) `[x](y.md)` [web](https://a.b/c.md) [folder](a)\n"})
     expect(rule, {**there, "d.md": "\n[b](b.md) [b](a/b.md#b)\n"}, "d.md:2: b.md: there is no b.md",
            "d.md:2: a/b.md#b: no such heading")
+    expect(rule, {**there, "d.md": "[b](a/b.md?answer=b#a) [b](?answer=b)\n"}, "d.md:1: ?answer=b: there is no")
 
 
 def test_wrong_map_of_the_modules():

@@ -70,6 +70,17 @@ std::string clickable_url(std::string_view url) {
   return safe;
 }
 
+// The query of a link into the laboratory, or empty for any other link. The file and the heading in
+// "10_disks.md?answer=wal#heading" are for readers of the Markdown itself, as on GitHub.
+std::string_view laboratory_query(std::string_view url) {
+  const std::size_t start = url.find('?');
+  if (start == url.npos || url.substr(0, start).contains(':')) return {};
+  const std::string_view query = start == 0 ? url : url.substr(start, url.find('#', start) - start);
+  if (query.starts_with("?answer=") || query.starts_with("?scenario=") || query.starts_with("?exercise="))
+    return query;
+  return {};
+}
+
 std::vector<Phrase> with_bare_urls_linked(const std::vector<Phrase>& phrases) {
   std::vector<Phrase> linked;
   for (const Phrase& phrase : phrases) {
@@ -216,9 +227,8 @@ class LessonBuilder {
   }
 
   void link(std::string_view url, bool enters) {
-    if (is_chapter_ &&
-        (url.starts_with("?answer=") || url.starts_with("?scenario=") || url.starts_with("?exercise="))) {
-      url_ = enters ? url : "";
+    if (const std::string_view query = laboratory_query(url); is_chapter_ && !query.empty()) {
+      url_ = enters ? query : "";
       return;
     }
     if (!enters && !url.empty() && clickable_url(url).empty())
