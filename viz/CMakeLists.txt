@@ -32,7 +32,7 @@ raftarium_module(
     stage/offers.cpp stage/plates.cpp stage/pointers.cpp stage/regions.cpp stage/ring_layout.cpp stage/label_placer.cpp
     stage/rows.cpp stage/shapes.cpp stage/site_layout.cpp stage/sites.cpp stage/stage.cpp stage/tally.cpp
     stage/disks.cpp stage/words.cpp stage/outlook.cpp stage/waiting.cpp stage/waiting_places.cpp
-    stage/figures.cpp stage/roles.cpp
+    stage/figures.cpp stage/roles.cpp stage/side_layout.cpp
     stage/sequence/arrows.cpp stage/sequence/causes.cpp stage/sequence/lines.cpp stage/sequence/round_trips.cpp
     stage/sequence/sequence.cpp
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/suggestions.cpp

@@ -154,10 +154,10 @@ std::vector<Command> commands_for_stroke(const Frame& frame, const Polyline& str
   return commands;
 }
 
-Command move_to_island(const Frame& frame, raft::NodeId member, std::size_t island) {
+Command move_to_island(const Islands& islands, raft::NodeId member, std::size_t island) {
   Command command = about(Command::Kind::Partition, raft::kNone);
-  for (std::size_t i = 0; i < frame.islands.size(); ++i) {
-    std::vector<raft::NodeId> group = frame.islands[i];
+  for (std::size_t i = 0; i < islands.size(); ++i) {
+    std::vector<raft::NodeId> group = islands[i];
     group.erase(std::remove(group.begin(), group.end(), member), group.end());
     if (i == island) group.push_back(member);
     std::sort(group.begin(), group.end());
@@ -167,15 +167,15 @@ Command move_to_island(const Frame& frame, raft::NodeId member, std::size_t isla
   return command;
 }
 
-Command heal_border(const Frame& frame, std::size_t island_a, std::size_t island_b) {
-  if (frame.islands.size() <= 2) return about(Command::Kind::HealAll, raft::kNone);
+Command heal_border(const Islands& islands, std::size_t island_a, std::size_t island_b) {
+  if (islands.size() <= 2) return about(Command::Kind::HealAll, raft::kNone);
   Command command = about(Command::Kind::Partition, raft::kNone);
-  for (std::size_t i = 0; i < frame.islands.size(); ++i) {
+  for (std::size_t i = 0; i < islands.size(); ++i) {
     if (i == island_b) continue;
-    command.groups.push_back(frame.islands[i]);
+    command.groups.push_back(islands[i]);
     if (i != island_a) continue;
     auto& merged = command.groups.back();
-    const auto& other = frame.islands[island_b];
+    const auto& other = islands[island_b];
     merged.insert(merged.end(), other.begin(), other.end());
     std::sort(merged.begin(), merged.end());
   }

@@ -8,7 +8,7 @@
 #include "sim/command.h"
 #include "viz/drawing/geometry.h"
 #include "viz/drawing/words.h"
-#include "viz/frame/frame.h"
+#include "viz/frame/find.h"
 
 namespace raftarium::viz {
 
@@ -43,9 +43,9 @@ sim::Command next_put(const Frame& frame, raft::NodeId through);
 std::vector<sim::Command> commands_for_stroke(const Frame& frame, const Polyline& stroke,
                                               const std::vector<Vec2>& at, float reach, bool may_partition = true);
 // Moves `member` from its island to another one. All other links stay as they are.
-sim::Command move_to_island(const Frame& frame, raft::NodeId member, std::size_t island);
+sim::Command move_to_island(const Islands& islands, raft::NodeId member, std::size_t island);
 // Heals the border between two islands.
-sim::Command heal_border(const Frame& frame, std::size_t island_a, std::size_t island_b);
+sim::Command heal_border(const Islands& islands, std::size_t island_a, std::size_t island_b);
 
 // Whether a server is outside the configuration, or the cluster has room for a new one.
 bool can_add_server(const Frame& frame);

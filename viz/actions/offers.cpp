@@ -383,10 +383,10 @@ std::vector<Offer> side_offers(const Frame& frame, raft::NodeId member) {
     const std::string names = kept(server_set(frame, frame.islands[side]));
     const std::string first = std::to_string(frame.islands[side].front().value());
     if (frame.islands[own].size() > 1)
-      offers.push_back(
-          {"side.join." + first, "Join " + names, text::kJoinSide, move_to_island(frame, member, side)});
-    offers.push_back(
-        {"side.heal." + first, "Reconnect with " + names, text::kHealSide, heal_border(frame, own, side)});
+      offers.push_back({"side.join." + first, "Join " + names, text::kJoinSide,
+                        move_to_island(frame.islands, member, side)});
+    offers.push_back({"side.heal." + first, "Reconnect with " + names, text::kHealSide,
+                      heal_border(frame.islands, own, side)});
   }
   return offers;
 }
@@ -444,7 +444,8 @@ std::vector<Offer> timer_offers(const Frame& frame, const MemberView& member) {
                       "Gives up the transfer, as it would after an election timeout.",
                       about(CommandKind::AbortTransfer, member.id)});
   if (runs && member.sync_ends_us != 0)
-    offers.push_back({"finish_sync", "Finish sync", "Its disk finishes the sync that is under way.",
+    offers.push_back({"finish_sync", "Finish sync",
+                      "Completes the fsync that is in progress on this server.",
                       about(CommandKind::FinishSync, member.id)});
   const auto retried =
       std::find_if(frame.requests.begin(), frame.requests.end(), [&](const RequestView& request) {

@@ -323,7 +323,7 @@ struct Guidance {
   std::optional<lab::StageDetails> details;
   std::optional<lab::HiddenParts> round;  // set in a round of Invent Raft
   std::optional<lab::Moves> moves;  // set in the reader's turn: the only actions that the stage offers
-  std::string promise;              // what a client was told: "x=9 is saved"; may be empty
+  std::string promise;              // what a client was told: "x=9 acknowledged"; may be empty
   bool is_promise_broken = false;
   std::optional<classroom::Outlook> outlook;  // set on the open board
 

@@ -52,21 +52,6 @@ bool is_on_running_server(const Frame& frame, const EntryView& entry) {
 
 }  // namespace
 
-void join_one_way_islands(Frame& frame) {
-  const auto island_of = [&](raft::NodeId id) {
-    return std::ranges::find_if(frame.islands,
-                                [&](const auto& island) { return std::ranges::contains(island, id); });
-  };
-  for (const LinkView& link : frame.links) {
-    const auto first = std::min(island_of(link.from), island_of(link.to));
-    const auto second = std::max(island_of(link.from), island_of(link.to));
-    if (link.cut || first == second || second == frame.islands.end()) continue;
-    first->append_range(*second);
-    std::ranges::sort(*first);
-    frame.islands.erase(second);
-  }
-}
-
 void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
   DecisionMark mark = frame.decision ? *frame.decision : DecisionMark();
   // In a round, only a client's write is "confirmed".

@@ -8,7 +8,5 @@ namespace raftarium::viz {
 
 // Call it after mark_answer_step().
 void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame);
-// On the open board, a drop is drawn as an arrow. So only servers with no open direction between them are walled off.
-void join_one_way_islands(Frame& frame);
 
 }  // namespace raftarium::viz

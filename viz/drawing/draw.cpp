@@ -436,17 +436,6 @@ void polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32
   stroke_path(list, edge, width, ImDrawFlags_Closed);
 }
 
-void fill_polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 color) {
-  Passing<ImVec2> p = converted(points);
-  float area = 0;
-  for (std::size_t i = 0; i < p.size(); ++i)
-    area += dot_product(left_of(points[(i + 1) % p.size()]), points[i]);
-  if (area < 0) std::reverse(p.begin(), p.end());  // Dear ImGui needs them in clockwise order
-  const ImDrawListFlags flags = std::exchange(list->Flags, list->Flags & ~ImDrawListFlags_AntiAliasedFill);
-  list->AddConcavePolyFilled(p.data(), static_cast<int>(p.size()), color);
-  list->Flags = flags;
-}
-
 void dashed_polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32 edge, float width) {
   polygon(list, points, inside, edge, 0);
   Passing<Vec2> closed(points.begin(), points.end());

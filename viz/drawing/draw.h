@@ -102,8 +102,6 @@ std::array<Vec2, 6> hexagon(Vec2 center, float r);  // point up
 std::array<Vec2, 4> diamond(Vec2 center, float r);
 std::array<Vec2, 3> triangle(Vec2 center, float r);  // point up
 void polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32 edge, float width);
-// It may be concave, and its edges are not smoothed.
-void fill_polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 color);
 void dashed_polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32 edge, float width);
 
 }  // namespace raftarium::viz

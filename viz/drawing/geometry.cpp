@@ -124,17 +124,6 @@ std::optional<std::pair<float, float>> part_within(Vec2 a, Vec2 b, const Rect& a
   return part.first < part.second ? std::optional(part) : std::nullopt;
 }
 
-bool encloses(const Polyline& polygon, Vec2 p) {
-  bool is_inside = false;
-  for (std::size_t i = 0; i < polygon.size(); ++i) {
-    const Vec2 a = polygon[i];
-    const Vec2 b = polygon[(i + 1) % polygon.size()];
-    if ((a.y > p.y) != (b.y > p.y) && p.x < a.x + (b.x - a.x) * (p.y - a.y) / (b.y - a.y))
-      is_inside = !is_inside;
-  }
-  return is_inside;
-}
-
 Vec2 Curve::at(float share) const {
   const Vec2 middle = mix(after_from, before_to, share);
   return mix(mix(mix(from, after_from, share), middle, share),

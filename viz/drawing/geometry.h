@@ -65,7 +65,6 @@ std::optional<std::pair<float, float>> part_within(Vec2 a, Vec2 b, const Rect& a
 inline constexpr Vec2 kNowhere{-1e6F, -1e6F};
 
 using Polyline = std::vector<Vec2>;
-bool encloses(const Polyline& polygon, Vec2 p);
 
 // A cubic Bézier curve.
 struct Curve {

@@ -26,6 +26,25 @@ const Annotation* find_annotation(const Frame& frame, const Annotation::Target& 
   return nullptr;
 }
 
+Islands sides_of(const Frame& frame) {
+  Islands sides = frame.islands;
+  // Real logs do not tell which links work.
+  if (sides.size() < 2 || !frame.annotations.empty()) return sides;
+  const auto side_of = [&](raft::NodeId id) {
+    return std::ranges::find_if(sides, [&](const auto& side) { return std::ranges::contains(side, id); });
+  };
+  for (const LinkView& link : frame.links) {
+    if (link.cut) continue;
+    const auto first = std::min(side_of(link.from), side_of(link.to));
+    const auto second = std::max(side_of(link.from), side_of(link.to));
+    if (first == second || second == sides.end()) continue;
+    first->append_range(*second);
+    std::ranges::sort(*first);
+    sides.erase(second);
+  }
+  return sides;
+}
+
 Words server_name(const Frame& frame, raft::NodeId id) {
   const std::span<const std::string> given = frame.names.given();
   const auto index = static_cast<std::size_t>(id.value() - 1);

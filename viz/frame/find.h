@@ -17,6 +17,10 @@ const Annotation* find_annotation(const Frame& frame, const Annotation::Target& 
 const MemberView* current_leader(const Frame& frame);
 bool is_leader(const MemberView& member);
 
+// The sides of a partition: groups between which no message passes in either direction. A single one if there is none.
+using Islands = std::vector<std::vector<raft::NodeId>>;
+Islands sides_of(const Frame& frame);
+
 // "fra", or "S1" by default. Unlike sim::Names::of(), it allocates nothing on the heap.
 Words server_name(const Frame& frame, raft::NodeId id);
 // "fra → ams"

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "viz/stage/parts.h"
+#include "viz/stage/side_layout.h"
 
 namespace raftarium::viz {
 namespace {
@@ -71,8 +72,11 @@ void choose_type(Stage& stage) {
 
 void set_islands(Stage& stage) {
   stage.island.assign(stage.frame.members.size(), 0);
+  // Most frames have no partition, and should not allocate.
+  if (stage.frame.islands.size() > 1 || stage.kept.sides != stage.frame.islands)
+    stage.kept.sides = sides_of(stage.frame);
   int next = 0;
-  for (const std::vector<raft::NodeId>& island : stage.frame.islands) {
+  for (const std::vector<raft::NodeId>& island : stage.kept.sides) {
     for (const raft::NodeId id : island) {
       if (const std::size_t i = stage.index_of(id); i < stage.island.size()) stage.island[i] = next;
     }
@@ -103,9 +107,13 @@ bool try_plate(const Stage& stage, RingRoom room, const Plate& plate, float disk
   Rect below = room.area;
   below.cut_top(std::max(0.0F, room.buttons.bottom() - below.y));
   // The lower edge of a site's box may carry a label.
-  kept.layout = stage.sites.empty()
-                    ? SiteLayout{lay_out_ring(room), {}, {}}
-                    : lay_out_sites(plan, {below.x + 8, below.y + 6, below.w - 16, below.h - 22});
+  if (!stage.sites.empty()) {
+    kept.layout = lay_out_sites(plan, {below.x + 8, below.y + 6, below.w - 16, below.h - 22});
+  } else if (kept.sides.size() > 1) {
+    kept.layout = lay_out_sides(room, stage.island, gap_between_sides(stage));
+  } else {
+    kept.layout = {lay_out_ring(room), {}, {}};
+  }
   return kept.layout.ring.radius >= plate.min_radius;
 }
 
@@ -125,20 +133,21 @@ bool try_large_servers(const Stage& stage, RingRoom room) {
   });
 }
 
-// Lays the ring or the sites out again if their room has changed. `room.plate` is the largest plate allowed.
+// Lays the ring, the sides or the sites out again if their room has changed. `room.plate` is the largest plate allowed.
 void update_layout(const Stage& stage, RingRoom room) {
   constexpr float kDiskInPlate = 45;
   StageKept& kept = stage.kept;
   const std::size_t plates = stage.half == Stage::Half::Ring ? 2 : stage.has_brief_cells() ? 1 : 0;
   if (std::exchange(kept.plates, plates) == plates && kept.room == room && kept.plan == kept.next_plan &&
       kept.has_disks == stage.shows_disks && kept.scale == stage.scale() &&
-      kept.is_in_hall == stage.is_in_hall())
+      kept.is_in_hall == stage.is_in_hall() && kept.seated == stage.island)
     return;
   // While a window is resized, the servers follow it at once.
   const bool is_resized = kept.room.area.w != room.area.w;
   if (is_resized) kept.from.clear();
   if (!is_resized && !stage.rows) begin_glide(kept);
   kept.room = room;
+  kept.seated = stage.island;
   kept.plan = kept.next_plan;
   kept.has_disks = stage.shows_disks;
   kept.scale = stage.scale();
@@ -158,7 +167,7 @@ void update_layout(const Stage& stage, RingRoom room) {
   }
 }
 
-// Members that were moved by hand stay there, but never outside their site, behind a wall, or on each other.
+// Members that were moved by hand stay there, but never outside the box of their site or side, or on each other.
 void apply_hand_places(Stage& stage) {
   const StageView& view = stage.selection.stage;
   for (std::size_t i = 0; i < stage.at.size(); ++i) {
@@ -174,11 +183,9 @@ void apply_hand_places(Stage& stage) {
         at = stage.at[j] + (length(way) > 0.5F ? normalised(way) : Vec2{1, 0}) * apart;
     }
     keep_inside(at, stage.area, stage.plain_radius);
-    const IslandRegion* region = region_at(stage, stage.seen(at));
-    const bool is_at_home =
-        stage.sites.empty()
-            ? region == nullptr || static_cast<int>(region->island) == stage.island[i]
-            : stage.kept.layout.boxes[static_cast<std::size_t>(stage.kept.plan.of_servers[i])].contains(at);
+    const std::vector<Rect>& boxes = stage.kept.layout.boxes;
+    const int home = stage.sites.empty() ? stage.island[i] : stage.kept.plan.of_servers[i];
+    const bool is_at_home = boxes.empty() || boxes[static_cast<std::size_t>(home)].contains(at);
     if (in_hand || is_at_home) stage.at[i] = at;
   }
 }
@@ -193,16 +200,10 @@ void arrange_ring(Stage& stage) {
   const bool has_logs = stage.options.shows_logs && stage.frame.annotations.empty();
   update_layout(stage, {stage.area, buttons, stage.client, kPlates.at(has_logs ? 0 : kWordsOnly).size,
                         stage.at.size()});
-  if (kept.seated != stage.island) {
-    std::vector<std::size_t> seat = seats_in_partition(stage.island);
-    if (seat != kept.seat && stage.sites.empty()) begin_glide(kept);
-    kept.seat = std::move(seat);
-    kept.seated = stage.island;
-  }
   if (stage.shows_disks && kept.plate.disk == 0) arrange_foot_disk(stage);
   stage.plain_radius = kept.layout.ring.radius;
   for (std::size_t i = 0; i < stage.at.size(); ++i) {
-    const Seat& seat = kept.layout.ring.seats.at(stage.sites.empty() ? kept.seat[i] : i);
+    const Seat& seat = kept.layout.ring.seats.at(i);
     stage.at[i] = seat.at;
     stage.states[i].side = seat.side;
   }
@@ -225,6 +226,7 @@ void glide(Stage& stage) {
       keep_inside(from, stage.area, stage.plain_radius);  // the stage has shrunk
     stage.at[i] = mix(stage.at[i], from, left);
   }
+  kept.glided = 1 - left;
   kept.shown = stage.at;
   kept.shown_radius = stage.plain_radius + (kept.from_radius - stage.plain_radius) * left;
   stage.radius = kept.shown_radius * stage.selection.stage.zoom;
@@ -237,7 +239,8 @@ void update_network(Stage& stage) {
                      stage.client.w,    stage.radius,    stage.kept.plate.size.y,
                      stage.matrix.lane, stage.matrix.top};
   for (std::size_t i = 0; i < stage.at.size(); ++i)
-    key.insert(key.end(), {stage.at[i].x, stage.at[i].y, static_cast<float>(stage.island[i])});
+    key.insert(key.end(), {stage.at[i].x, stage.at[i].y, static_cast<float>(stage.island[i]),
+                           stage.frame.members[i].status.last_index.is_zero() ? 0.0F : 1.0F});
   std::vector<float>& known = stage.kept.network_key;
   if (std::ranges::equal(key, known)) return;
   known.assign_range(key);
@@ -292,10 +295,7 @@ Stage arrange_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   if (stage.rows) selection.stage.enlarge(0);
   if (stage.rows) arrange_rows(stage);
   if (!stage.rows && !frame.members.empty()) arrange_ring(stage);
-  if (!stage.rows && !selection.stage.placed.empty()) {
-    find_regions(stage);
-    apply_hand_places(stage);
-  }
+  if (!stage.rows && !selection.stage.placed.empty()) apply_hand_places(stage);
   if (std::exchange(stage.kept.rows, stage.rows) != stage.rows) begin_glide(stage.kept);
   stage.arrival = ui.changed("stage.rows", stage.rows ? 1 : 0, kSwitchS);
   glide(stage);

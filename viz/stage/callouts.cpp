@@ -29,7 +29,7 @@ struct CalloutStyle {
 };
 constexpr std::array<CalloutStyle, 10> kCalloutStyles{{{false, false, TallyForm::Dots, 0},
                                                        {false, true, TallyForm::Dots, 20},
-                                                       {true, false, TallyForm::FourDots, 30},
+                                                       {true, false, TallyForm::Dots, 30},
                                                        {true, true, TallyForm::Dots, 40},
                                                        {true, true, TallyForm::Bar, 90},
                                                        {true, false, TallyForm::Bar, 90},
@@ -320,7 +320,8 @@ void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, La
     cost += step;
   }
   const bool strays = explains ? style.tally == TallyForm::None
-                               : style.tally == TallyForm::FourDots && may_stray(stage, panel);
+                               : style.is_brief && !style.is_in_line && style.tally == TallyForm::Dots &&
+                                     may_stray(stage, panel);
   if (!strays || stage.rows || (form.rows != panel.rows.size() && !style.is_bare) || style.is_floating)
     return;
   for (const Rect& box : (explains ? places_on_grid : floating_places)(stage, panel.member, size))

@@ -91,7 +91,7 @@ ClientWords words_of_box(const Stage& stage, const RequestView* request) {
   if (buttons == 1) return {request->read ? Words("read ") + request->value : "done: " + what, "Write"};
   if (request->read) return {"Client read", Words(request->value)};
   if (request->written && request->key.size() + request->written->size() < 10)
-    return {"Client", Words(request->key) + "=" + *request->written + " is saved"};
+    return {"Client", Words(request->key) + "=" + *request->written + " acknowledged"};
   return {"Client: done", what};
 }
 
@@ -102,7 +102,7 @@ void press_client_buttons(const Stage& stage, CommandSink& commands) {
   const float width = rest.w / static_cast<float>(std::max(1, buttons));
   const auto is_pressed = [&](const char* name, const char* label, const char* tooltip) {
     Rect box = rest.cut_left(width);
-    box.cut_left(2);
+    box.cut_left(4);
     const bool is_next = stage.selection.guide.suggests_write && std::string_view(name) == "stage.write";
     const bool pressed = stage.ui.button(
         box, {name, "", tooltip, "", Icon::None, is_next ? Button::Style::Primary : Button::Style::Plain});
@@ -282,7 +282,7 @@ void lay_out_travelling_request(Stage& stage) {
   const Curve curve = is_reply ? way.reversed() : way;
   const Words words = !is_reply       ? request_in_short(*request)
                       : request->read ? Words(request->value)
-                                      : Words("saved");
+                                      : Words("ack");
   const Pen pen = ui.semibold(stage.small, 0);
   TravellingRequest& travelling =
       stage.travelling.emplace(TravellingRequest{curve, fitted(pen, words, 9 * stage.small), is_reply});

@@ -11,7 +11,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr const char* kPromiseHeading = "You told a client:";
+constexpr const char* kPromiseHeading = "Reply to the client:";
 
 // The first and the last majority of the servers. They share the one in the middle.
 std::span<const Vec2> majority_of(const Stage& stage, bool is_first) {

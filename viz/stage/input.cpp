@@ -152,7 +152,7 @@ void click(const Stage& stage, const Stage* logs, const Hovered& hovered, Comman
     command.peer = hovered.link_end->to;
     commands.act(std::move(command));
   } else if (hovered.cut != nullptr) {
-    commands.act(heal_border(stage.frame, static_cast<std::size_t>(hovered.cut->group_a),
+    commands.act(heal_border(stage.kept.sides, static_cast<std::size_t>(hovered.cut->group_a),
                              static_cast<std::size_t>(hovered.cut->group_b)));
   } else if (hovered.site != nullptr) {
     ask_about_site(stage, *hovered.site, vec(ImGui::GetIO().MousePos));
@@ -230,7 +230,8 @@ void press_and_drag(Stage& stage, const Stage* logs, const Hovered& hovered, con
     click(stage, logs, hovered, commands);
   if (gesture.kind == Gesture::Kind::DrawCut) {
     for (sim::Command& command :
-         commands_for_stroke(stage.frame, gesture.stroke, places_for(stage, gesture.stroke), kCutReach, stage.selection.offers(sim::Command::Kind::Partition))) {
+         commands_for_stroke(stage.frame, gesture.stroke, places_for(stage, gesture.stroke), kCutReach,
+                             stage.selection.offers(sim::Command::Kind::Partition))) {
       commands.act(std::move(command));
     }
   }
@@ -238,7 +239,7 @@ void press_and_drag(Stage& stage, const Stage* logs, const Hovered& hovered, con
     const std::size_t member = stage.index_of(gesture.member);
     const int to = island_across(stage, gesture, pointer + gesture.grip);
     if (to >= 0 && member < stage.island.size() && to != stage.island[member]) {
-      commands.act(move_to_island(stage.frame, gesture.member, static_cast<std::size_t>(to)));
+      commands.act(move_to_island(stage.kept.sides, gesture.member, static_cast<std::size_t>(to)));
       stage.selection.stage.placed.erase(gesture.member.value());  // its new region makes room for it
     }
   }

@@ -38,6 +38,10 @@ void LabelPlacer::reserve(const Rect& box) {
   if (!box.empty()) boxes_.push_back(box.inset(-kLabelMargin, -kLabelMargin));
 }
 
+void LabelPlacer::keep_labels_off(const Rect& box) {
+  if (!box.empty()) blank_boxes_.push_back(box.inset(-kLabelMargin, -kLabelMargin));
+}
+
 void LabelPlacer::reserve(std::span<const Vec2> line, float cost) {
   for (std::size_t i = 1; i < line.size(); ++i) segments_.push_back({line[i - 1], line[i], cost});
 }
@@ -105,7 +109,14 @@ bool LabelPlacer::is_free(const Rect& box) const {
   if (box.x < in.x || box.y < in.y || box.right() > in.right() || box.bottom() > in.bottom()) return false;
   const auto touches = [&](const Disc& disc) { return distance_to(disc.center, box) < disc.radius; };
   const auto overlaps = [&](const Rect& other) { return overlap(other, box); };
-  return std::ranges::none_of(boxes_, overlaps) && std::ranges::none_of(discs_, touches);
+  return std::ranges::none_of(boxes_, overlaps) && std::ranges::none_of(blank_boxes_, overlaps) &&
+         std::ranges::none_of(discs_, touches);
+}
+
+bool LabelPlacer::shows(Vec2 point) const {
+  return std::ranges::none_of(boxes_, [&](const Rect& box) { return box.contains(point); }) &&
+         std::ranges::none_of(discs_,
+                              [&](const Disc& disc) { return length(point - disc.center) < disc.radius; });
 }
 
 Rect LabelPlacer::inside(Rect box) const {

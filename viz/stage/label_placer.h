@@ -63,6 +63,8 @@ class LabelPlacer {
 
   void reserve(const Rect& box);
   void reserve(Vec2 center, float radius) { discs_.push_back({center, radius}); }
+  // Lines may cross this box.
+  void keep_labels_off(const Rect& box);
   // A label may cover a line, at this cost.
   void reserve(std::span<const Vec2> line, float cost);
 
@@ -78,6 +80,8 @@ class LabelPlacer {
 
   // Whether the box is within the bounds, and touches no rectangle and no disc.
   bool is_free(const Rect& box) const;
+  // Whether a line at this point can be seen.
+  bool shows(Vec2 point) const;
   // The parts of a line that run through no rectangle and no disc.
   Passing<Passing<Vec2>> visible_parts(std::span<const Vec2> line) const;
   bool is_clear(std::span<const Vec2> line) const;
@@ -105,6 +109,7 @@ class LabelPlacer {
   Rect bounds_;
   LabelMemory* memory_;
   Passing<Rect> boxes_;
+  Passing<Rect> blank_boxes_;
   Passing<Disc> discs_;
   Passing<Segment> segments_;
   Passing<LabelRequest> requests_;

@@ -128,7 +128,7 @@ void draw_annotated_links(const Stage& stage) {
 void draw_link_fault(const Stage& stage, const LinkView& link, const Route& route) {
   const Theme& theme = stage.ui.theme();
   if (stage.island[stage.index_of(link.from)] != stage.island[stage.index_of(link.to)])
-    return;  // a wall shows it
+    return;  // their sides show it
   if (link.clogged && !link.cut)
     draw_stage_line(stage, route.curve.points(), {ink(theme.warning, 0.75F), 1.5F, 8, true});
   if (!link.cut) return;
@@ -194,7 +194,7 @@ void draw_stage_line(const Stage& stage, std::span<const Vec2> points, const Lin
     for (const Vec2 point : part) list->PathLineTo(im(point));
     stroke_path(list, style.color, style.width);
   }
-  if (style.head > 0 && stage.placer.is_free(box_around(points.back() - way * style.head, {1, 1})))
+  if (style.head > 0 && stage.placer.shows(points.back() - way * style.head))
     arrow_head(list, points.back(), way, style.head, style.color);
 }
 

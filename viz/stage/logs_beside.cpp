@@ -34,6 +34,22 @@ void draw_missing_entries(const Stage& logs) {
   }
 }
 
+// Tints the logs of each side that has no majority.
+void draw_sides_of_logs(const Stage& logs) {
+  const Islands& sides = logs.kept.sides;
+  const Theme& theme = logs.ui.theme();
+  const Faded faded(logs.ui, logs.kept.glided);
+  for (std::size_t side = 0; side < sides.size() && sides.size() > 1; ++side) {
+    if (label_of_region(logs.frame, sides[side]).can_commit) continue;
+    Rect rows;
+    for (const raft::NodeId id : sides[side]) rows = bounds_of(rows, logs.matrix.row_of(logs.index_of(id)));
+    const Rect box{logs.area.x + 8, rows.y - 3, logs.area.w - 14,
+                   rows.h + 6 + logs.matrix.disk + logs.matrix.below * 0.7F};
+    fill(logs.ui.list(), box, ink(blend(theme.ground, theme.bad, 0.07F)), 10);
+    logs.ui.region("region.logs." + digits(side), box);
+  }
+}
+
 void draw_row_servers(const Stage& logs) {
   for (std::size_t i = 0; i < logs.at.size(); ++i) {
     const MemberView& member = logs.frame.members[i];
@@ -83,6 +99,8 @@ Stage lay_out_logs_beside(const Stage& ring) {
   logs.shows_disks = shows_disks(logs);
   logs.states.resize(ring.at.size());
   logs.at.resize(ring.at.size());
+  logs.island = ring.island;
+  if (logs.kept.sides != ring.kept.sides) logs.kept.sides = ring.kept.sides;
   logs.placer.reserve(Rect(area).cut_top(kTouchTarget));  // the heading and the buttons
   arrange_rows(logs);
   logs.radius = logs.plain_radius;
@@ -111,6 +129,7 @@ void draw_logs_beside(const Stage& logs) {
   if (logs.matrix.last >= logs.matrix.first && logs.selection.guide.has_few_controls && !logs.shows_disks &&
       logs.switcher.empty())
     draw_entry_signs(ui, {area.x + 70, area.y + 14, area.w - 78, 24});
+  draw_sides_of_logs(logs);
   draw_rows(logs);
   draw_missing_entries(logs);
   draw_row_servers(logs);

@@ -32,14 +32,15 @@ struct LogMatrix {
   float header = 0;
   float heading = 0;  // y of its texts
   float row = 0;
-  float values = 0;  // 0: no column for the state machines
-  float top = 0;     // of the first row
-  float pitch = 0;   // from row to row
-  float disk = 0;    // under each row, for its server's disk; 0: none
-  float below = 0;   // free under that
-  float scale = 1;   // of texts
-  Rect clip;         // the visible part of the logs, with their header
-  float left = 0;    // of the first column, which may be scrolled out of `clip`
+  float values = 0;        // 0: no column for the state machines
+  float top = 0;           // of the first row
+  float pitch = 0;         // from row to row
+  Passing<float> offsets;  // of each row from `top`; empty: one `pitch` after the other
+  float disk = 0;          // under each row, for its server's disk; 0: none
+  float below = 0;         // free under that
+  float scale = 1;         // of texts
+  Rect clip;               // the visible part of the logs, with their header
+  float left = 0;          // of the first column, which may be scrolled out of `clip`
 
   // Otherwise columns of numbers and notes say the same.
   bool has_pointers() const { return below >= 24 * scale; }
@@ -49,7 +50,8 @@ struct LogMatrix {
     return row < 15 ? 9 : row < 18 ? 10 : row < 26 ? type::kSmall : type::kBody;
   }
   Rect row_of(std::size_t member) const {
-    return {clip.x, top + pitch * static_cast<float>(member), clip.w, row};
+    return {clip.x, top + (offsets.empty() ? pitch * static_cast<float>(member) : offsets[member]), clip.w,
+            row};
   }
   float foot_of(std::size_t member) const { return row_of(member).bottom() + disk; }
   Rect values_in(const Rect& in) const {

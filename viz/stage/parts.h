@@ -3,6 +3,7 @@
 
 #include "viz/actions/offers.h"
 #include "viz/actions/shown_callouts.h"
+#include "viz/frame/find.h"
 #include "viz/frame/health.h"
 #include "viz/frame/marks/callouts.h"
 #include "viz/stage/label_placer.h"
@@ -50,8 +51,8 @@ struct Route {
 
 // The part of the stage that belongs to one side of a partition.
 struct IslandRegion {
-  std::size_t island;  // index in frame.islands
-  Polyline outline;    // later regions lie on top of earlier ones
+  std::size_t island;  // index in StageKept::sides
+  Rect box;
 };
 
 // The bar of buttons at the server or the message that was clicked.
@@ -94,8 +95,8 @@ struct StageKept {
   SitePlan next_plan;
   SiteLayout layout;
   Plate plate;
-  std::vector<int> seated;        // the islands of `seat`
-  std::vector<std::size_t> seat;  // of each server
+  Islands sides;
+  std::vector<int> seated;  // the sides of `layout`, by server
   bool rows = false;
   bool has_disks = false;
   bool is_in_hall = false;
@@ -104,6 +105,7 @@ struct StageKept {
   std::uint64_t glides = 0;  // how often the servers have moved
   std::vector<Vec2> from;    // where they were before; empty: they do not glide
   float from_radius = 0;
+  float glided = 1;  // share of the way
   std::vector<Vec2> shown;  // where they are, without zoom
   float shown_radius = 0;
   std::vector<Vec2> at;
@@ -242,7 +244,7 @@ struct Stage {
   const StageOptions& options;
   StageKept& kept;
   std::vector<Vec2>& at = kept.at;         // of frame.members
-  std::vector<int>& island = kept.island;  // of frame.members: index in frame.islands
+  std::vector<int>& island = kept.island;  // of frame.members: index in StageKept::sides
   LabelPlacer placer{area, &kept.last_places};
   const DecisionMark* decision = nullptr;  // null while time runs
   bool rows = false;
@@ -392,7 +394,8 @@ void lay_out_regions(Stage& stage);
 void draw_regions(const Stage& stage);
 void draw_walls(const Stage& stage, const Hovered& hovered);
 Rect heal_button(const Stage& stage, const Border& cut);        // empty if there is none
-const IslandRegion* region_at(const Stage& stage, Vec2 point);  // null without a partition
+const IslandRegion* region_at(const Stage& stage, Vec2 point);  // the nearest; null without a partition
+float gap_between_sides(const Stage& stage);
 
 // links.cpp
 void find_routes(const Stage& stage);  // fills kept.routes
@@ -460,8 +463,8 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
 void lay_out_callouts(Stage& stage);
 bool has_dropped(const Stage& stage, std::size_t member, Callout::Kind kind);  // for lack of room
 void draw_callouts(const Stage& stage);
-// A named dot for each voter, in one line or in lines of four, or a bar. From seven voters on, every form is a bar.
-enum class TallyForm : std::uint8_t { None, Dots, FourDots, Bar };
+// A named dot for each voter, in one line, or a bar. From seven voters on, every form is a bar.
+enum class TallyForm : std::uint8_t { None, Dots, Bar };
 Vec2 size_of_tally(const Stage& stage, const Tally& tally, TallyForm form);  // zero if nothing is counted
 void draw_tally(const Stage& stage, const Tally& tally, TallyForm form, Vec2 corner, Rgb color);
 // A segment for each voter. Those in favour fill it from the left, and `against` from the right.

@@ -340,11 +340,28 @@ void arrange_losses(Stage& stage, std::size_t i) {
   state.words = place_aside(stage, i);
 }
 
+// Lines may cross the part of the box that the words leave empty.
+void reserve_words(Stage& stage, std::size_t i) {
+  const MemberView& member = stage.frame.members[i];
+  const StatePlaces& state = stage.states[i];
+  Rect box = state.words;
+  stage.placer.keep_labels_off(box);
+  if (member.process == Process::Running && !member.harm.any() &&
+      member.status.soft_state.role != raft::Role::PreCandidate) {
+    const Words words = role_word(member, own_standing(stage.frame.configuration, member)) + Words(", ") +
+                        term_in_words(stage, member, true);
+    const float spare = std::max(0.0F, box.w - text_width(stage.ui.semibold(stage.font, 0), words));
+    box.cut_left(state.side == Side::Right ? 0 : state.side == Side::Left ? spare : spare / 2);
+    box.w = state.words.w - spare;
+  }
+  stage.placer.reserve(box);
+}
+
 // Servers that change seats pass each other, and so do their plates.
 bool has_arrived(const Stage& stage, std::size_t i) {
   const StageKept& kept = stage.kept;
   return stage.rows || !stage.sites.empty() || !stage.selection.stage.placed.empty() ||
-         length(kept.shown[i] - kept.layout.ring.seats[kept.seat[i]].at) < stage.plain_radius;
+         length(kept.shown[i] - kept.layout.ring.seats[i].at) < stage.plain_radius;
 }
 
 }  // namespace
@@ -371,13 +388,17 @@ void arrange_plates(Stage& stage) {
     state.log = log;
     if (stage.half == Stage::Half::Ring) {
       state.notes = log;
-      stage.placer.reserve(state.words);
+      reserve_words(stage, i);
       continue;
     }
     if (plate.disk > 0) state.disk = {log.x, log.bottom() - plate.disk + 3, log.w, plate.disk - 4};
     if (plate.cells > 0 && stage.frame.members[i].known.last_index)
       arrange_strip(stage, stage.frame.members[i], log.inset(plate.disk > 0 ? 3 : 0, 0), state);
-    stage.placer.reserve(shown_losses(stage, stage.frame.members[i]).empty() ? state.whole : log);
+    const MemberView& member = stage.frame.members[i];
+    const bool is_blank = member.status.last_index.is_zero() && plate.disk == 0 && plate.heading == 0 &&
+                          member.process == Process::Running && ghosts_of(member).empty();
+    is_blank ? stage.placer.keep_labels_off(log) : stage.placer.reserve(log);
+    if (shown_losses(stage, member).empty()) reserve_words(stage, i);
   }
   for (std::size_t i = 0; plate.size.y > 0 && stage.half != Stage::Half::Ring && i < stage.at.size(); ++i) {
     if (shown_losses(stage, stage.frame.members[i]).empty()) continue;

@@ -238,8 +238,9 @@ void add_comparison(Stage& stage) {
   if (cell.empty()) return;
   const Rect row = stage.matrix.row_of(own);
   const float gap = stage.matrix.pitch - stage.matrix.row - stage.matrix.disk;
-  const Vec2 at{cell.center().x, other < own ? row.y - gap + stage.matrix.below / 2
-                                             : stage.matrix.foot_of(own) + stage.matrix.below / 2};
+  const Vec2 at{cell.center().x, stage.matrix.row_of(other).y < row.y
+                                     ? row.y - gap + stage.matrix.below / 2
+                                     : stage.matrix.foot_of(own) + stage.matrix.below / 2};
   add_label(
       stage,
       {"stage.comparison", 0, stage.ui.semibold(stage.font, stage.ui.theme().text), Words(mark.comparison)},

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
-#include <numeric>
-#include <ranges>
 
 #include "base/check.h"
 
@@ -74,6 +72,7 @@ bool fits_room(const std::vector<Seat>& seats, float radius, const RingRoom& roo
   };
   for (const Seat& seat : seats) {
     const Rect plate = plate_of(seat, radius, room.plate);
+    if (!room.area.inset(outer_radius(radius), outer_radius(radius)).contains(seat.at)) return false;
     if (!room.area.contains(plate.min()) || !room.area.contains(plate.max())) return false;
     if (touches(seat, room.buttons) || touches(seat, room.client)) return false;
     for (const Seat& other : seats) {
@@ -83,80 +82,10 @@ bool fits_room(const std::vector<Seat>& seats, float radius, const RingRoom& roo
   return true;
 }
 
-// Cuts the corners of a line.
-Polyline rounded(const Polyline& line) {
-  Polyline out{line.front()};
-  for (std::size_t i = 1; i < line.size(); ++i) {
-    const float cut = std::min(0.25F, 24 / std::max(1.0F, length(line[i] - line[i - 1])));
-    out.push_back(mix(line[i - 1], line[i], cut));
-    out.push_back(mix(line[i], line[i - 1], cut));
-  }
-  out.push_back(line.back());
-  return out;
-}
-
-// The part of a polygon within `area` (Sutherland and Hodgman).
-Polyline clipped_polygon(Polyline polygon, const Rect& area) {
-  for (const auto& [normal, limit] : {std::pair(Vec2{1, 0}, area.right()),
-                                      {Vec2{-1, 0}, -area.x},
-                                      {Vec2{0, 1}, area.bottom()},
-                                      {Vec2{0, -1}, -area.y}}) {
-    Polyline kept_points;
-    for (std::size_t i = 0; i < polygon.size(); ++i) {
-      const Vec2 next = polygon[(i + 1) % polygon.size()];
-      const float here = dot_product(polygon[i], normal) - limit;
-      const float there = dot_product(next, normal) - limit;
-      if (here <= 0) kept_points.push_back(polygon[i]);
-      if (here * there < 0) kept_points.push_back(mix(polygon[i], next, here / (here - there)));
-    }
-    polygon = std::move(kept_points);
-  }
-  return polygon;
-}
-
-// It enters the ring between two neighbours, passes the group on the inside, and leaves between two others.
-Wall wall_around(const std::vector<Vec2>& at, std::size_t first, std::size_t size, float radius,
-                 const Rect& area) {
-  const std::size_t count = at.size();
-  const auto seat = [&](std::size_t offset) { return at[(first + count + offset - 1) % count]; };
-  const Vec2 entry = mix(seat(0), seat(1), 0.5F);
-  const Vec2 exit = mix(seat(size), seat(size + 1), 0.5F);
-  const Vec2 out_of_entry = normalised(left_of(seat(1) - seat(0)));
-  const Vec2 out_of_exit = normalised(left_of(seat(size + 1) - seat(size)));
-  const Vec2 outwards = count == 2 ? normalised(seat(1) - seat(0)) : normalised(left_of(exit - entry));
-  const float far = area.w + area.h;
-  float bulge = 0;
-  for (std::size_t i = 1; i <= size; ++i)
-    bulge = std::max(bulge, outer_radius(radius) + 8 - dot_product(seat(i) - entry, outwards));
-  Wall wall;
-  wall.line = {entry + out_of_entry * far, entry, exit, exit + out_of_exit * far};
-  if (count == 2) wall.line.erase(wall.line.begin() + 1);
-  if (count > 2 && bulge > 0) {
-    wall.line.insert(wall.line.begin() + 2, {mix(entry, exit, 0.25F) - outwards * bulge,
-                                             mix(entry, exit, 0.75F) - outwards * bulge});
-  }
-  wall.line = rounded(rounded(wall.line));
-  wall.inside = wall.line;
-  wall.inside.insert(wall.inside.end(),
-                     {wall.line.back() + outwards * far, wall.line.front() + outwards * far});
-  wall.inside = clipped_polygon(std::move(wall.inside), area);
-  std::erase_if(wall.line, [&](Vec2 point) { return !area.contains(point); });
-  if (wall.line.empty()) return wall;  // the stage is zoomed in elsewhere
-  for (const auto& [end, way] :
-       {std::pair(wall.line.front(), out_of_entry), {wall.line.back(), out_of_exit}}) {
-    const Vec2 edge =
-        end + way * (far * part_within(end, end + way * far, area).value_or(std::pair(0.0F, 0.0F)).second);
-    wall.line.insert(way == out_of_entry ? wall.line.begin() : wall.line.end(), edge);
-  }
-  return wall;
-}
-
-// How often a group begins, on the way around the ring.
-std::size_t arcs_of(int wanted, const std::vector<int>& group) {
-  std::size_t arcs = 0;
-  for (std::size_t i = 0; i < group.size(); ++i)
-    arcs += group[i] == wanted && group[(i + 1) % group.size()] != wanted ? 1U : 0U;
-  return arcs;
+Rect below_buttons_of(const RingRoom& room) {
+  Rect below = room.area;
+  below.cut_top(std::max({room.area.y, room.buttons.bottom(), room.client.bottom()}) - room.area.y);
+  return below;
 }
 
 }  // namespace
@@ -176,74 +105,53 @@ float max_server_radius(std::size_t servers, const Rect& area) {
   return std::floor(std::clamp(side * (servers <= 3 ? 0.06F : 0.05F), 25.0F, 80.0F));
 }
 
-RingLayout lay_out_ring(const RingRoom& room) {
-  CHECK(room.servers > 0, "a ring needs a server");
+std::vector<Seat> seats_in_ring(const RingRoom& room, float radius) {
   const std::vector<Vec2> ring = unit_ring(room.servers);
-  Rect below_buttons = room.area;
-  below_buttons.cut_top(std::max({room.area.y, room.buttons.bottom(), room.client.bottom()}) - room.area.y);
   // Beside the top seat, a high plate would seem to be its neighbour's, or lie in the way of the clients.
   const bool allows_all_beside = room.plate.y <= kHighPlate || room.area.w > 2.2F * room.area.h;
-  const auto first = static_cast<int>(room.growth * max_server_radius(room.servers, room.area));
-  for (int radius = first; static_cast<float>(radius) >= kMinRingRadius; radius -= 1 + radius / 16) {
-    const auto r = static_cast<float>(radius);
-    // Plates beside the ring's flanks, or else none beside it, or more and more in a low area.
-    for (const float beside : {0.7F, 0.0F, 0.95F, 2.0F}) {
-      if (beside > 1 && !allows_all_beside) continue;
-      for (const Rect& area : {room.area, below_buttons}) {
-        std::vector<Seat> seats = seats_in(area, ring, r, room.plate, beside);
-        if (fits_room(seats, r, room)) return {r, std::move(seats)};
-      }
+  // Plates beside the ring's flanks, or else none beside it, or more and more in a low area.
+  for (const float beside : {0.7F, 0.0F, 0.95F, 2.0F}) {
+    if (beside > 1 && !allows_all_beside) continue;
+    for (const Rect& area : {room.area, below_buttons_of(room)}) {
+      std::vector<Seat> seats = seats_in(area, ring, radius, room.plate, beside);
+      if (fits_room(seats, radius, room)) return seats;
     }
   }
-  return {room.plate.y > 0 ? 0 : kMinRingRadius, seats_in(below_buttons, ring, kMinRingRadius, {}, 0)};
+  return {};
 }
 
-int outer_group(const std::vector<int>& group) {
-  const auto size_of = [&](int one) { return std::ranges::count(group, one); };
-  return *std::ranges::max_element(group | std::views::reverse,
-                                   [&](int a, int b) { return size_of(a) < size_of(b); });
+std::vector<Seat> seats_in_line(const RingRoom& room, float radius) {
+  const Rect in = room.area.inset(kRingMargin / 2, kRingMargin / 2);
+  const auto count = static_cast<float>(room.servers);
+  const float edge = outer_radius(radius);
+  const Vec2 size{std::max(2 * edge, room.plate.x), 2 * edge + (room.plate.y > 0 ? room.plate.y + 3 : 0)};
+  if (size.x > in.w || size.y > in.h) return {};
+  std::vector<Seat> row;
+  std::vector<Seat> column;
+  for (std::size_t i = 0; i < room.servers; ++i) {
+    const float share = (static_cast<float>(i) + 0.5F) / count;
+    row.push_back({{std::round(in.x + in.w * share), std::round(in.center().y - size.y / 2 + edge)}});
+    // The first of two has its plate above it, so that no plate lies between them.
+    const bool is_upper = room.servers == 2 && i == 0;
+    const float middle = in.y + in.h * share;
+    column.push_back(
+        {{std::round(in.center().x), std::round(middle + (is_upper ? 1.0F : -1.0F) * (size.y / 2 - edge))},
+         is_upper ? Side::Above : Side::Below});
+  }
+  if (fits_room(row, radius, room) && in.w / count >= 2 * edge) return row;
+  if (fits_room(column, radius, room) && in.h / count >= size.y) return column;
+  return {};
 }
 
-std::vector<std::size_t> seats_in_partition(const std::vector<int>& group) {
-  auto seats = std::views::iota(0UZ, group.size()) | std::ranges::to<std::vector>();
-  const int outer = outer_group(group);
-  if (std::ranges::all_of(group, [&](int one) { return one == outer || arcs_of(one, group) == 1; }))
-    return seats;
-  std::vector<int> arcs = group;  // the group that each seat belongs to
-  std::ranges::sort(arcs);
-  std::vector<int> best;
-  int most_staying = -1;
-  for (std::size_t turn = 0; turn < group.size(); ++turn) {
-    std::ranges::rotate(arcs, arcs.begin() + 1);
-    const int staying =
-        std::inner_product(arcs.begin(), arcs.end(), group.begin(), 0, std::plus(), std::equal_to());
-    if (staying <= most_staying) continue;
-    most_staying = staying;
-    best = arcs;
+RingLayout lay_out_ring(const RingRoom& room) {
+  CHECK(room.servers > 0, "a ring needs a server");
+  const auto first = static_cast<int>(room.growth * max_server_radius(room.servers, room.area));
+  for (int radius = first; static_cast<float>(radius) >= kMinRingRadius; radius -= 1 + radius / 16) {
+    std::vector<Seat> seats = seats_in_ring(room, static_cast<float>(radius));
+    if (!seats.empty()) return {static_cast<float>(radius), std::move(seats)};
   }
-  std::vector<bool> is_taken(group.size());
-  for (std::size_t i = 0; i < group.size(); ++i) is_taken[i] = best[i] == group[i];
-  for (std::size_t i = 0; i < group.size(); ++i) {
-    if (best[i] == group[i]) continue;
-    seats[i] = 0;
-    while (is_taken[seats[i]] || best[seats[i]] != group[i]) ++seats[i];
-    is_taken[seats[i]] = true;
-  }
-  return seats;
-}
-
-std::vector<Wall> walls_in_ring(const std::vector<Vec2>& at, const std::vector<int>& group, float radius,
-                                const Rect& area) {
-  std::vector<Wall> walls;
-  const int outer = outer_group(group);
-  for (std::size_t first = 0; first < at.size(); ++first) {
-    const int own = group[first];
-    if (own == outer || group[(first + at.size() - 1) % at.size()] == own) continue;
-    const auto size = static_cast<std::size_t>(std::ranges::count(group, own));
-    walls.push_back(wall_around(at, first, size, radius, area));
-    walls.back().group = own;
-  }
-  return walls;
+  return {room.plate.y > 0 ? 0 : kMinRingRadius,
+          seats_in(below_buttons_of(room), unit_ring(room.servers), kMinRingRadius, {}, 0)};
 }
 
 }  // namespace raftarium::viz

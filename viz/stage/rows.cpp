@@ -76,6 +76,29 @@ float measure_rows(const Stage& stage, const Rect& rest, LogMatrix& matrix) {
   return above;
 }
 
+// Beside a partitioned ring, the logs of each side stand together, and glide there like its servers.
+void group_rows(Stage& stage, float gap) {
+  constexpr float kGlideS = 0.6F;
+  StageKept& kept = stage.kept;
+  if (kept.seated != stage.island) {
+    kept.seated = stage.island;
+    kept.from = kept.shown;
+    ++kept.glides;
+  }
+  const float left = 1 - eased(stage.ui.changed("stage.log_sides", kept.glides, kGlideS));
+  kept.shown.resize(stage.at.size());
+  for (std::size_t i = 0; i < stage.at.size(); ++i) {
+    const int side = stage.island[i];
+    const auto above = std::ranges::count_if(stage.island, [&](int other) { return other < side; }) +
+                       std::ranges::count(std::span(stage.island).first(i), side);
+    Vec2 offset{0, stage.matrix.pitch * static_cast<float>(above) + gap * static_cast<float>(side)};
+    if (i < kept.from.size()) offset = mix(offset, kept.from[i], left);
+    kept.shown[i] = offset;
+    stage.matrix.offsets.push_back(std::round(offset.y));
+  }
+  kept.glided = 1 - left;
+}
+
 void reserve_row(Stage& stage, std::size_t i) {
   const LogMatrix& matrix = stage.matrix;
   const MemberView& member = stage.frame.members[i];
@@ -126,7 +149,11 @@ void arrange_rows(Stage& stage) {
   LogMatrix& matrix = stage.matrix;
   matrix.scale = scale;
   matrix.lane = is_half ? 12 : is_wide ? std::min(rest.w * 0.165F, 170 * scale) : rest.w * 0.11F;
-  const float above = measure_rows(stage, rest, matrix);
+  const float borders =
+      is_half ? static_cast<float>(std::max<std::size_t>(1, stage.kept.sides.size()) - 1) : 0;
+  const float gap = std::min(16.0F, rest.h * 0.1F / std::max(1.0F, borders));
+  const float above = measure_rows(stage, {rest.x, rest.y, rest.w, rest.h - gap * borders}, matrix);
+  if (is_half) group_rows(stage, gap);
   stage.plain_radius = std::floor(std::clamp(
       stage.is_in_hall() && !is_half ? matrix.pitch * 0.37F
                                      : std::min(matrix.pitch * 0.34F, (matrix.row + above) * 0.6F),

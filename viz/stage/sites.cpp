@@ -121,9 +121,9 @@ void lay_out_site_line(Stage& stage, const SiteBox& a, const SiteBox& b, bool is
 
 // During a partition, says on the box's lower edge if its side has no majority.
 void label_side_of(Stage& stage, SiteBox& site) {
-  if (stage.frame.islands.size() < 2 || site.server == SIZE_MAX) return;
-  const RegionLabel label = label_of_region(
-      stage.frame, stage.frame.islands[static_cast<std::size_t>(stage.island[site.server])]);
+  if (stage.kept.sides.size() < 2 || site.server == SIZE_MAX) return;
+  const RegionLabel label =
+      label_of_region(stage.frame, stage.kept.sides[static_cast<std::size_t>(stage.island[site.server])]);
   site.is_bad = site.is_bad || !label.can_commit;
   if (label.can_commit) return;
   const Vec2 at{site.box.center().x, site.box.bottom() + 5};

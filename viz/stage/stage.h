@@ -3,12 +3,12 @@
 // commands. What it marks is data in the frame (viz/frame/marks). This folder lays out first, and draws afterwards:
 //
 //   label_placer.cpp                      gives every label its place, and keeps lines out of them
-//   arrangement.cpp, rows.cpp, *_layout   where the servers stand: in a ring, in rows, or at sites
+//   arrangement.cpp, rows.cpp, *_layout   where the servers stand: in a ring, in rows, at sites, or on sides
 //   members.cpp, plates.cpp               a server, and its words and log beside it
 //   logs*.cpp, cells.cpp, pointers.cpp    the aligned logs, for the rows and the Logs tab
 //   logs_beside.cpp                       the aligned logs beside the ring
 //   disks.cpp                             what is on each disk, below the log
-//   links.cpp, messages.cpp, regions.cpp  the network: paths, what travels on them, and walls
+//   links.cpp, messages.cpp, regions.cpp  the network: paths, what travels on them, and the sides of a partition
 //   callouts.cpp, caption.cpp             what a step turns on, and the sentence at the foot
 //   sequence/                             the third arrangement: messages along an axis of time and moves
 //   input.cpp, keys.cpp, words.cpp        the pointer, the keyboard and screen readers

@@ -38,7 +38,6 @@ Passing<TallyPart> parts_of_tally(const Stage& stage, const Tally& tally, TallyF
   const bool is_joint = tally.old_voters.any();
   const float indent = is_joint ? text_width(half_pen(stage), "new") + 2 * kDotGap : 0;
   const float dot = std::round(2.15F * stage.small);
-  const std::size_t in_a_line = form == TallyForm::FourDots ? 4 : kMaxDots;
   const auto next_line = [&] {
     return Vec2{indent, parts.empty() ? 0 : parts.back().box.bottom() + kDotGap};
   };
@@ -51,9 +50,8 @@ Passing<TallyPart> parts_of_tally(const Stage& stage, const Tally& tally, TallyF
     std::size_t count = 0;
     for (std::size_t id = 1; (*half >> id).any(); ++id) {
       if (!half->test(id)) continue;
-      const Vec2 at = count++ % in_a_line == 0
-                          ? next_line()
-                          : Vec2{parts.back().box.right() + kDotGap, parts.back().box.y};
+      const Vec2 at =
+          count++ == 0 ? next_line() : Vec2{parts.back().box.right() + kDotGap, parts.back().box.y};
       Words name = fitted_name(stage.frame, raft::NodeId(id), dot_pen(stage), 4.5F * stage.small);
       const float width = name.size() <= 2 ? dot : text_width(dot_pen(stage), name) + 9;
       parts.push_back({half, {at.x, at.y, width, dot}, id, std::move(name)});

@@ -84,7 +84,7 @@ Words whole_member(const Frame& frame, const MemberView& member) {
     if (!entry.is_committed()) words += ", not committed";
     if (entry.index > member.durable) words += ", not on disk";
   }
-  if (hard.commit.is_zero()) return words + ". It knows no entry as committed.";
+  if (hard.commit.is_zero()) return words + ". Its commit index is 0.";
   return words + ". It knows entries up to " + digits(hard.commit.value()) + " as committed.";
 }
 

@@ -369,7 +369,7 @@ GradeBook grade(const SubmissionFiles& found, const std::vector<classroom::Exerc
   const bool counts_turns = set != nullptr && set->counts_turns;
   std::erase_if(book.grades, [&](const Grade& grade) { return grade.is_turn() && !counts_turns; });
   if (told_otherwise_of_turns > 0)
-    book.notes.push_back(base::text(counts_turns ? "Turns earn points" : "Turns earn no points",
+    book.notes.push_back(base::text(counts_turns ? "Challenges earn points" : "Challenges earn no points",
                                     ", as your link says, but the link of ",
                                     base::counted(told_otherwise_of_turns, "submission"),
                                     " said otherwise."));

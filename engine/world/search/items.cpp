@@ -43,7 +43,7 @@ void add_answers(std::vector<Item>& items) {
   items.push_back({Kind::Answer,
                    "invent-attack",
                    "Can you break Raft?",
-                   "Try to lose a saved write. Then switch off one rule.",
+                   "Try to lose a write. Then switch off one rule.",
                    "?answer=invent-attack",
                    {"The open board"}});
   items.push_back({Kind::Answer,

@@ -163,18 +163,18 @@ TEST_SUITE("acts") {
 
   TEST_CASE("healing the only border heals all; one of several joins its two sides") {
     Frame frame = sample_frame();
-    EXPECT(heal_border(frame, 0, 1).kind == Kind::HealAll);
+    EXPECT(heal_border(frame.islands, 0, 1).kind == Kind::HealAll);
     frame.islands = {{NodeId(1), NodeId(2)}, {NodeId(3)}, {NodeId(4), NodeId(5)}};
-    EXPECT(sim::describe(heal_border(frame, 0, 1)) == "partition {S1,S2,S3} | {S4,S5}");
-    EXPECT(sim::describe(heal_border(frame, 1, 2)) == "partition {S1,S2} | {S3,S4,S5}");
-    EXPECT(sim::describe(heal_border(frame, 2, 0)) == "partition {S3} | {S1,S2,S4,S5}");
+    EXPECT(sim::describe(heal_border(frame.islands, 0, 1)) == "partition {S1,S2,S3} | {S4,S5}");
+    EXPECT(sim::describe(heal_border(frame.islands, 1, 2)) == "partition {S1,S2} | {S3,S4,S5}");
+    EXPECT(sim::describe(heal_border(frame.islands, 2, 0)) == "partition {S3} | {S1,S2,S4,S5}");
   }
 
   TEST_CASE("a member that is carried across a cut changes sides") {
     Frame frame = sample_frame();
-    EXPECT(sim::describe(move_to_island(frame, NodeId(3), 0)) == "partition {S1,S2,S3} | {S4,S5}");
+    EXPECT(sim::describe(move_to_island(frame.islands, NodeId(3), 0)) == "partition {S1,S2,S3} | {S4,S5}");
     frame.islands = {{NodeId(1)}, {NodeId(2), NodeId(3), NodeId(4), NodeId(5)}};
-    EXPECT(move_to_island(frame, NodeId(1), 1).kind == Kind::HealAll);
+    EXPECT(move_to_island(frame.islands, NodeId(1), 1).kind == Kind::HealAll);
   }
 }
 

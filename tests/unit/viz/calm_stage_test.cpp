@@ -214,21 +214,17 @@ TEST_SUITE("calm stage") {
     EXPECT(kept(caption_for(frame, nullptr, true).when) == "26.0 s ago");
   }
 
-  TEST_CASE("in a partition, servers stay if a wall can separate them, and otherwise glide") {
-    struct Split {
-      const char* groups;
-      std::size_t moving;
-    };
+  TEST_CASE("in a partition, the servers glide apart, and back into their seats when it heals") {
     CalmScreen screen;
-    for (const Split& split : {Split{R"([["S1", "S2"], ["S3", "S4", "S5"]])", 0},
-                               Split{R"([["S5", "S1"], ["S2", "S3", "S4"]])", 0},
-                               Split{R"([["S1", "S3"], ["S2", "S4", "S5"]])", 2}}) {
+    for (const char* groups :
+         {R"([["S1", "S2"], ["S3", "S4", "S5"]])", R"([["S5", "S1"], ["S2", "S3", "S4"]])",
+          R"([["S1", "S3"], ["S2", "S4", "S5"]])"}) {
       for (const Vec2 size : {kCalmWindows[0], kCalmWindows[1]}) {
-        INFO(std::string(split.groups), ", ", size.x, " px");
+        INFO(std::string(groups), ", ", size.x, " px");
         screen.resize(size);
-        screen.open(calm_scenario(5, partition_for_a_while(split.groups)), "ring", 490'000);
+        screen.open(calm_scenario(5, partition_for_a_while(groups)), "ring", 490'000);
         const std::vector<Vec2> seats = screen.places_of("member.");
-        const float small_step = length(seats[1] - seats[0]) / 4;
+        const float small_step = length(seats[2] - seats[0]) / 4;
         std::vector<Vec2> before = seats;
         std::set<std::size_t> moved;
         for (const std::int64_t change_us : {500'000, 700'000}) {
@@ -245,7 +241,7 @@ TEST_SUITE("calm stage") {
           }
           REQUIRE(screen.has("cut.0") == (change_us == 500'000));
         }
-        EXPECT(moved.size() == split.moving);
+        EXPECT(moved.size() >= 3);
         EXPECT(before == seats);
       }
     }

@@ -47,14 +47,6 @@ TEST_SUITE("geometry") {
     EXPECT_FALSE(part_within({0, 0}, {19, 0}, box).has_value());
   }
 
-  TEST_CASE("a concave polygon does not enclose its bay") {
-    const Polyline corner{{0, 0}, {10, 0}, {10, 4}, {4, 4}, {4, 10}, {0, 10}};
-    EXPECT(encloses(corner, {8, 2}));
-    EXPECT(encloses(corner, {2, 4}));
-    EXPECT_FALSE(encloses(corner, {8, 8}));
-    EXPECT_FALSE(encloses(corner, {-1, 4}));
-  }
-
   TEST_CASE("segments cross or do not") {
     EXPECT(segments_cross({0, 0}, {10, 10}, {0, 10}, {10, 0}));
     EXPECT_FALSE(segments_cross({0, 0}, {10, 0}, {0, 5}, {10, 5}));

@@ -203,15 +203,15 @@ TEST_SUITE("mechanisms") {
     }
   }
 
-  TEST_CASE("a cut in one direction is not drawn as a wall") {
+  TEST_CASE("a cut in one direction is marked on its links, and the ring stays whole") {
     const std::string cuts =
         R"({"at": "1ms", "do": "timeout", "node": "S1"}, {"at": "1s", "do": "isolate", "node": "S1"},
                                 {"at": "1010ms", "do": "heal", "from": "S1", "to": "S2"})";
     MechanismScreen screen(five_servers("", cuts));
     screen.find([](const Frame& now) { return now.islands.size() == 2; });
-    EXPECT_FALSE(screen.has("open_direction"));
+    EXPECT(screen.has("region.box.1"));
     screen.find([](const Frame& now) { return now.time_us > 1'010'000; });
-    EXPECT(screen.has("open_direction"));
+    EXPECT((screen.frame().islands.size() == 2 && !screen.has("region.box.0") && !screen.has("cut.0")));
     EXPECT(screen.words_in("one_way.1") == "can send, but not receive\n");
   }
 

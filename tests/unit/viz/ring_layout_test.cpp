@@ -1,15 +1,14 @@
-// The seats of the ring, and the walls of a partition.
+// The seats of the ring, and the sides of a partition.
 
 #include "viz/stage/ring_layout.h"
 
 #include <algorithm>
-#include <functional>
-#include <numeric>
 #include <string>
 
 #include "base/prng.h"
 #include "support/seeds.h"
 #include "support/test.h"
+#include "viz/stage/side_layout.h"
 
 namespace raftarium::viz {
 namespace {
@@ -48,44 +47,6 @@ std::vector<int> random_groups(base::Prng& prng, int servers, int groups) {
     group.insert(group.begin() + static_cast<std::ptrdiff_t>(prng.between(0, i)), own);
   }
   return group;
-}
-
-std::vector<int> groups_by_seat(const std::vector<int>& group) {
-  const std::vector<std::size_t> seats = seats_in_partition(group);
-  std::vector<int> seated(group.size(), -1);
-  for (std::size_t i = 0; i < group.size(); ++i) seated.at(seats.at(i)) = group[i];
-  return seated;
-}
-
-// Whether each group but `outer` sits side by side.
-bool can_be_walled(const std::vector<int>& seated, int outer) {
-  std::vector<int> arcs(seated.size());
-  for (std::size_t i = 0; i < seated.size(); ++i) {
-    if (seated[i] != outer && seated[i] != seated[(i + 1) % seated.size()])
-      ++arcs.at(static_cast<std::size_t>(seated[i]));
-  }
-  return *std::ranges::max_element(arcs) <= 1;
-}
-
-std::size_t count_moved(const std::vector<int>& group) {
-  const std::vector<std::size_t> seats = seats_in_partition(group);
-  std::size_t moved = 0;
-  for (std::size_t i = 0; i < seats.size(); ++i) moved += seats[i] != i ? 1U : 0U;
-  return moved;
-}
-
-// Tries every order.
-std::size_t fewest_moves(const std::vector<int>& group) {
-  std::vector<int> seated = group;
-  std::ranges::sort(seated);
-  const int outer = outer_group(group);
-  std::size_t fewest = group.size();
-  do {
-    const std::size_t moved = std::inner_product(seated.begin(), seated.end(), group.begin(),
-                                                 std::size_t{0}, std::plus(), std::not_equal_to());
-    if (moved < fewest && can_be_walled(seated, outer)) fewest = moved;
-  } while (std::ranges::next_permutation(seated).found);
-  return fewest;
 }
 
 std::string groups_in_words(const std::vector<int>& group) {
@@ -144,47 +105,38 @@ TEST_SUITE("ring layout") {
     EXPECT(radius_of(15, kLaptopRing) >= 20);
   }
 
-  TEST_CASE(
-      "servers that a wall can separate keep their seats, and of two groups as few as possible move") {
-    EXPECT(count_moved({0, 0, 1, 1, 1}) == 0);
-    EXPECT(count_moved({0, 1, 1, 1, 0}) == 0);
-    EXPECT(count_moved({0, 1, 0, 2, 0}) == 0);
-    EXPECT(count_moved({0, 1, 0, 1, 1}) == 2);
+  TEST_CASE("each side of a partition has a box of its own, with its servers and their plates inside") {
+    constexpr float kGap = 14;
     base::Prng prng(7);
-    for (int round = 0; round < 300; ++round) {
-      const auto servers = static_cast<int>(prng.between(3, 7));
-      const std::vector<int> group = random_groups(prng, servers, 2 + round % 2);
-      INFO(groups_in_words(group));
-      EXPECT(can_be_walled(groups_by_seat(group), outer_group(group)));
-      const std::size_t fewest = fewest_moves(group);
-      if (round % 2 == 0 || fewest == 0) EXPECT(count_moved(group) == fewest);
-    }
-  }
-
-  TEST_CASE("each wall encloses exactly its group, and passes clear of all servers") {
-    base::Prng prng(7);
-    for (int round = 0; round < 200; ++round) {
+    for (int round = 0; round < 400; ++round) {
       const Rect area = round % 2 == 0 ? kLaptopRing : kPhoneRing;
       const auto servers = static_cast<int>(prng.between(2, 15));
       const auto groups = static_cast<int>(round % 3 == 0 ? prng.between(2, servers) : 2);
-      const std::vector<int> group = groups_by_seat(random_groups(prng, servers, groups));
-      INFO(area.w, " px: ", groups_in_words(group));
-      REQUIRE(!std::ranges::contains(group, -1));
-      const RingLayout ring = lay_out_ring(room_with_buttons(area, group.size()));
-      std::vector<Vec2> at;
-      for (const Seat& seat : ring.seats) at.push_back(seat.at);
-      const std::vector<Wall> walls = walls_in_ring(at, group, ring.radius, area);
-      EXPECT(walls.size() == static_cast<std::size_t>(groups - 1));
-      for (const Wall& wall : walls) {
-        EXPECT(wall.group != outer_group(group));
-        for (const Vec2 end : {wall.line.front(), wall.line.back()})
-          EXPECT((area.inset(-1, -1).contains(end) && !area.inset(1, 1).contains(end)));
-        for (std::size_t i = 0; i < at.size(); ++i) {
-          EXPECT(encloses(wall.inside, at[i]) == (group[i] == wall.group));
-          EXPECT(distance_to(at[i], wall.line) >= ring.radius);
-          const bool is_across = (group[i] == wall.group) != (group[0] == wall.group);
-          EXPECT((crossings(wall.line, at[0], at[i]) % 2 == 1) == is_across);
-        }
+      const std::vector<int> side = random_groups(prng, servers, groups);
+      INFO(area.w, " px: ", groups_in_words(side));
+      const RingRoom room = room_with_buttons(area, side.size(), round % 4 < 2 ? Vec2{} : Vec2{112, 18});
+      const SiteLayout layout = lay_out_sides(room, side, kGap);
+      if (room.plate.y == 0 || (servers <= 7 && area.w >= kLaptopRing.w)) REQUIRE(layout.ring.radius > 0);
+      if (layout.ring.radius == 0) continue;
+      REQUIRE(layout.boxes.size() == static_cast<std::size_t>(groups));
+      expect_seats_apart(room, layout.ring);
+      for (const Rect& box : layout.boxes) {
+        EXPECT((common(box, area) == box && !overlap(box, room.client) && !overlap(box, room.buttons)));
+        EXPECT(std::ranges::count_if(layout.boxes, [&](const Rect& other) {
+                 return overlap(box.inset(1 - kGap, 1 - kGap), other);
+               }) == 1);
+      }
+      const std::vector<Border> borders = borders_between(layout.boxes, kGap);
+      EXPECT(borders.size() + 1 >= layout.boxes.size());
+      for (std::size_t i = 0; i < side.size(); ++i) {
+        const Seat& seat = layout.ring.seats[i];
+        const Rect& box = layout.boxes[static_cast<std::size_t>(side[i])];
+        EXPECT(box.inset(layout.ring.radius, layout.ring.radius).contains(seat.at));
+        const Rect plate = plate_of(seat, layout.ring.radius, room.plate);
+        EXPECT((box.contains(plate.min()) && box.contains(plate.max())));
+        if (groups == 2)
+          EXPECT((crossings(borders.front().line, layout.ring.seats[0].at, seat.at) == 1) ==
+                 (side[i] != side[0]));
       }
     }
   }

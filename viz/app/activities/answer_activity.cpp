@@ -10,6 +10,7 @@
 #include "viz/actions/round_look.h"
 #include "viz/actions/step_look.h"
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 
 namespace raftarium::viz {
 namespace {
@@ -426,7 +427,7 @@ void AnswerActivity::trim(Frame& frame) const {
   const auto& hidden = bench().selection().guide.round;
   if (!hidden) return;
   hide_uninvented(*hidden, frame);
-  if (is_open_board()) join_one_way_islands(frame);
+  if (is_open_board()) frame.islands = sides_of(frame);
   const std::optional<classroom::Outlook> outlook =
       is_first_turn() ? classroom::outlook_of(timeline().world()) : bench().selection().guide.outlook;
   if (outlook) {
@@ -469,13 +470,14 @@ Activity::SharedPosition AnswerActivity::position_to_share() const {
                           .friends_moves = position().friends_moves,
                           .off = position().off});
   if (position().moves && stop().variant == spec().usual && step() >= played_->prepared_step())
-    shared.remark =
-        position().moves->empty() ? "It opens this turn." : "It opens this turn after your moves.";
+    shared.remark = position().moves->empty() ? "It opens this challenge."
+                                              : "It opens this challenge after your moves.";
   return shared;
 }
 
 Activity::SharedPosition AnswerActivity::position_to_dare() const {
-  if (const lab::Answer* board = board_before()) return {"&moves=", "It opens the open board.", board->id};
+  if (const lab::Answer* board = board_before())
+    return {"&moves=", "It opens the challenge “Can you break Raft?”.", board->id};
   const bool has_attack =
       played_->attack->wins && position().solver != classroom::AnswerPosition::Solver::ShowMe;
   const classroom::AnswerPosition start{.variant = spec().usual,

@@ -74,7 +74,7 @@ Words what_waits(const Waiting& waiting) {
   if (waiting.next) return "A disk syncs";
   if (waiting.has_operator) return "The operator waits";
   if (waiting.held_back > 0) return digits(waiting.held_back) + " held back";
-  return waiting.retries.empty() ? "Nothing waits" : "The client waits";
+  return waiting.retries.empty() ? "Nothing pending" : "The client waits";
 }
 
 // An offer is made of strings, so it is kept between pictures.
@@ -101,6 +101,7 @@ void draw_move_buttons(const DockRoom& room, Rect row) {
     const bool stops = chrome.delivers_all && one.while_delivering != nullptr;
     const char* label = stops ? one.while_delivering : is_brief ? one.brief : control.words();
     const bool is_possible = stops || one.is_possible(waiting);
+    if (one.is_main && is_possible) ui.region("moves.main", row);  // so that Play is not blue too
     if (ui.button(
             row.cut_left(is_brief ? brief_width : ui.button_width(control.words())),
             {control.name, label, control.tooltip, control.key, Icon::None,
@@ -135,7 +136,7 @@ void draw_mechanisms(const DockRoom& room, Rect row) {
     draw_row_title(ui, row, "See");
   } else {
     if (draw_picker(ui, row.cut_left(std::min(row.w, 88.0F)), "see", "See", "",
-                    "One of five mechanisms at work."))
+                    "Watch a demonstration of one of five mechanisms."))
       selection.open_popup = "see";
     ui.call("See a mechanism");
     row.cut_left(kSuggestionGap);

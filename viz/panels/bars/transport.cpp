@@ -39,7 +39,8 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
                     Ui& ui, const Rect& area) {
   const float height = ui.narrow() ? kTouchTarget : area.h >= 60 ? 34 : 30;
   Rect row = area.inset(0, (area.h - height) / 2);
-  const bool is_led = selection.guide.is_lesson() || offers_next_thing(chrome);
+  const bool is_led =
+      selection.guide.is_lesson() || offers_next_thing(chrome) || ui.find_region("moves.main") != nullptr;
   // `tip` replaces the control's tooltip if it depends on the state.
   const auto press = [&](std::string_view name, Icon icon, std::string_view tip = {}) {
     const Control& control = control_named(name);

@@ -96,7 +96,7 @@ void refine_election(const DecidedStep& step, const raft::Decision& decision, De
   switch (decision.rule) {
     case raft::Rule::Vote:
     case raft::Rule::PreVote:
-      if (has_skipped_timeout(step)) one.why += " By hand, its silent leader counts as timed out.";
+      if (has_skipped_timeout(step)) one.why += " While paused, a silent leader is treated as timed out.";
       if (grants_despite_leader(step, decision))
         one.why += " Without CheckQuorum, a working leader is no reason to refuse.";
       if (votes_for_transfer(step, decision))
@@ -338,7 +338,7 @@ void add_event_sentences(const DecidedStep& step, std::vector<WeighedSentence>& 
     const bool is_received = step.message != nullptr && step.message->type == raft::MessageType::MsgSnap;
     if (event.kind == Kind::SnapshotMade && !is_received)
       all.push_back({{base::text(who, " takes a snapshot through entry ", event.message_index, '.'),
-                      "With it, it can compact its log.",
+                      "The snapshot lets it compact its log.",
                       {},
                       "takes a snapshot"},
                      RuleWeight::Notable});
