@@ -72,9 +72,15 @@ void choose_type(Stage& stage) {
 
 void set_islands(Stage& stage) {
   stage.island.assign(stage.frame.members.size(), 0);
-  // Most frames have no partition, and should not allocate.
-  if (stage.frame.islands.size() > 1 || stage.kept.sides != stage.frame.islands)
-    stage.kept.sides = sides_of(stage.frame);
+  // The sides are found again only if the network has changed, because that allocates.
+  Passing<bool> cuts;
+  for (const LinkView& link : stage.frame.links) cuts.push_back(link.cut);
+  StageKept& kept = stage.kept;
+  if (kept.islands != stage.frame.islands || !std::ranges::equal(cuts, kept.link_cuts)) {
+    kept.islands = stage.frame.islands;
+    kept.link_cuts.assign(cuts.begin(), cuts.end());
+    kept.sides = sides_of(stage.frame);
+  }
   int next = 0;
   for (const std::vector<raft::NodeId>& island : stage.kept.sides) {
     for (const raft::NodeId id : island) {

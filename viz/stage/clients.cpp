@@ -91,7 +91,7 @@ ClientWords words_of_box(const Stage& stage, const RequestView* request) {
   if (buttons == 1) return {request->read ? Words("read ") + request->value : "done: " + what, "Write"};
   if (request->read) return {"Client read", Words(request->value)};
   if (request->written && request->key.size() + request->written->size() < 10)
-    return {"Client", Words(request->key) + "=" + *request->written + " acknowledged"};
+    return {"Acknowledged", Words(request->key) + "=" + *request->written};
   return {"Client: done", what};
 }
 
@@ -148,8 +148,9 @@ Vec2 place_of_request(const Stage& stage, std::size_t member) {
   for (const float share : {0.72F, 0.6F, 0.48F, 0.36F, 0.24F, 0.12F}) {
     const Rect box = box_around(way.at(share), {16, 16});
     const auto is_near = [&](Vec2 at) { return length(at - box.center()) < stage.radius + 20; };
+    const auto covers = [&](const WaitingStack& stack) { return overlap(stack.box, box); };
     if (stage.rows ||
-        (!overlap(state.words, box) && !overlap(cells, box) && !touched.contains(box.center()) &&
+        (!overlap(state.words, box) && std::ranges::none_of(stage.stacks, covers) && !overlap(cells, box) && !touched.contains(box.center()) &&
          std::none_of(stage.at.begin(), stage.at.end(), is_near)))
       return box.center();
   }

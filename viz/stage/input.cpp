@@ -295,12 +295,15 @@ void hint(const Stage& stage, const Hovered& hovered) {
   }
 }
 
-// The label of a waiting message comes first, then members, then whatever is nearest. At equal distances a message wins
-// over a request, a request over the end of a link, and that over a cut.
+// Labels of waiting messages and Heal come first, then members, then whatever is nearest. At equal distances a message
+// wins over a request, a request over the end of a link, and that over a cut.
 Hovered pick(const Stage& stage, Vec2 pointer) {
   for (const WaitingStack& stack : stage.stacks) {
     if (stack.box.empty() || !stack.box.inset(-2, -2).contains(pointer)) continue;
     return stack.message != nullptr ? Hovered{.message = stack.message} : Hovered{.client = &stack};
+  }
+  for (const Border& cut : stage.kept.cuts) {
+    if (heal_button(stage, cut).contains(pointer)) return {.cut = &cut};
   }
   Hovered hovered;
   float nearest = reach_of(stage, stage.radius);
@@ -313,9 +316,6 @@ Hovered pick(const Stage& stage, Vec2 pointer) {
   if (hovered.member != SIZE_MAX) return hovered;
   if (stage.leading.message != nullptr && stage.placer.placed(stage.leading.handle).box.contains(pointer))
     return {.message = stage.leading.message};
-  for (const Border& cut : stage.kept.cuts) {
-    if (heal_button(stage, cut).contains(pointer)) return {.cut = &cut};
-  }
   nearest = reach_of(stage, kMessageRadius);
   for (const MessageView& message : stage.frame.messages) {
     const float away = length(pointer - message_at(stage, message));

@@ -95,7 +95,9 @@ struct StageKept {
   SitePlan next_plan;
   SiteLayout layout;
   Plate plate;
-  Islands sides;
+  Islands islands;  // of the frame
+  std::vector<bool> link_cuts;
+  Islands sides;  // that follow from these two
   std::vector<int> seated;  // the sides of `layout`, by server
   bool rows = false;
   bool has_disks = false;

@@ -102,7 +102,9 @@ Passing<Vec2> places_in_region(const Stage& stage, const IslandRegion& region, V
   if (in.w < 0) return places;
   for (const float y : {in.y, in.bottom(), region.box.y, region.box.bottom()})
     places.insert(places.end(), {{in.x, y}, {in.right(), y}});
-  for (const float y : {region.box.y, region.box.bottom()}) places.push_back({in.center().x, y});
+  for (const float y : {region.box.y, region.box.bottom(), in.y, in.bottom(), in.center().y}) {
+    for (const float share : {0.5F, 0.25F, 0.75F, 0.0F, 1.0F}) places.push_back({in.x + in.w * share, y});
+  }
   return places;
 }
 
@@ -126,7 +128,8 @@ void label_region(Stage& stage, const IslandRegion& region, const char* name) {
   const bool is_aside = stage.rows && stage.decision != nullptr && stage.decision->is_current &&
                         stage.decision->server != raft::kNone;
   const Pen pen = is_aside ? stage.ui.regular(stage.small, theme.muted)
-                           : stage.ui.medium(stage.font, label.can_commit ? theme.text : theme.bad);
+                           : stage.ui.medium(stage.ui.narrow() ? stage.small : stage.font,
+                                             label.can_commit ? theme.text : theme.bad);
   const char* brief = !is_first || !counts ? "" : label.can_commit ? "majority" : "minority";
   add_label(stage,
             {name, 0, pen, title, brief, stage.rows ? 0 : ink(fill_of_region(theme, label.can_commit))},
@@ -154,7 +157,9 @@ void find_regions(const Stage& stage) {
 }
 
 float gap_between_sides(const Stage& stage) {
-  return stage.area.h < 330 || stage.ui.narrow() || stage.kept.sides.size() > 3 ? 14 : 36 * stage.scale();
+  // Heal fits between two sides, but a phone cannot spare the height of a finger.
+  if (stage.ui.narrow() || stage.kept.sides.size() > 3) return 14;
+  return (stage.area.h < 330 ? 32.0F : 36.0F) * stage.scale();
 }
 
 const IslandRegion* region_at(const Stage& stage, Vec2 point) {

@@ -31,7 +31,7 @@ std::vector<Vec2> unit_ring(std::size_t count) {
 
 // `beside`: seats that are nearer than this to the ring's middle, in height, have their plates beside them.
 std::vector<Seat> seats_in(const Rect& area, const std::vector<Vec2>& ring, float radius, Vec2 plate,
-                           float beside) {
+                           float beside, float spread = 0) {
   std::vector<Seat> seats;
   const Rect in = area.inset(kRingMargin, kRingMargin);
   float half_width = in.w / 2;
@@ -55,7 +55,9 @@ std::vector<Seat> seats_in(const Rect& area, const std::vector<Vec2>& ring, floa
   // Neither flat nor tall, and with room for the tallies on both sides.
   const auto count = static_cast<float>(ring.size());
   const float half_height = std::max(0.0F, std::min((bottom - top) / 2, 1.5F * half_width));
-  half_width = std::min(half_width, std::max({1.4F * half_height, 1.4F * radius * count, plate.x * 0.75F}));
+  half_width =
+      std::min(half_width,
+               std::max({1.4F * half_height, 1.4F * radius * count, plate.x * 0.75F, spread * in.w / 2}));
   for (std::size_t i = 0; i < ring.size(); ++i)
     seats[i].at = {std::round(in.center().x + ring[i].x * half_width),
                    std::round((top + bottom) / 2 + ring[i].y * half_height)};
@@ -80,6 +82,17 @@ bool fits_room(const std::vector<Seat>& seats, float radius, const RingRoom& roo
     }
   }
   return true;
+}
+
+// Whether a server stands on the line between its neighbours. Rings of more than five are let off, for lack of room.
+bool is_flat(const std::vector<Seat>& seats, float radius) {
+  const std::size_t count = seats.size();
+  for (std::size_t i = 0; count >= 3 && count <= 5 && i < count; ++i) {
+    if (distance_to_segment(seats[(i + 1) % count].at, seats[i].at, seats[(i + 2) % count].at) <
+        outer_radius(radius) + 6)
+      return true;
+  }
+  return false;
 }
 
 Rect below_buttons_of(const RingRoom& room) {
@@ -113,8 +126,8 @@ std::vector<Seat> seats_in_ring(const RingRoom& room, float radius) {
   for (const float beside : {0.7F, 0.0F, 0.95F, 2.0F}) {
     if (beside > 1 && !allows_all_beside) continue;
     for (const Rect& area : {room.area, below_buttons_of(room)}) {
-      std::vector<Seat> seats = seats_in(area, ring, radius, room.plate, beside);
-      if (fits_room(seats, radius, room)) return seats;
+      std::vector<Seat> seats = seats_in(area, ring, radius, room.plate, beside, room.spread);
+      if (fits_room(seats, radius, room) && (room.may_be_flat || !is_flat(seats, radius))) return seats;
     }
   }
   return {};

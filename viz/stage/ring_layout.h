@@ -20,7 +20,9 @@ struct RingRoom {
   Rect client{};
   Vec2 plate{};
   std::size_t servers = 0;
-  float growth = 1;  // of the servers beyond max_server_radius(), as far as they fit
+  float growth = 1;         // of the servers beyond max_server_radius(), as far as they fit
+  float spread = 0;         // share of the width that the ring takes at least, if it can
+  bool may_be_flat = true;  // so that the line between two servers passes through a third
   friend bool operator==(const RingRoom&, const RingRoom&) = default;
 };
 

@@ -8,6 +8,12 @@
 namespace raftarium::viz {
 namespace {
 
+// In px.
+constexpr float kWordsOnly = 30;  // height of a plate
+constexpr float kMinWidthWithNotes = 180;
+constexpr float kMinHeightWithHeading = 150;
+constexpr float kHeading = 20;
+
 // A box's share of a row's width, or of the height. `lean`: how much more a large side gets, from 0 to 1.
 float weight_of(std::size_t servers, float lean) { return 1 + lean * static_cast<float>(servers - 1); }
 
@@ -44,7 +50,12 @@ std::optional<std::vector<Seat>> seats_in_boxes(const std::vector<Rect>& boxes,
   std::vector<Seat> seats(side.size());
   for (std::size_t box = 0; box < boxes.size(); ++box) {
     const auto servers = static_cast<std::size_t>(std::ranges::count(side, static_cast<int>(box)));
-    const RingRoom room{.area = boxes[box], .plate = plate, .servers = servers};
+    // A tally beside a server needs width, and a high box keeps a line free for its count.
+    if (plate.y > kWordsOnly && boxes[box].w < kMinWidthWithNotes) return std::nullopt;
+    Rect area = boxes[box];
+    if (area.h >= kMinHeightWithHeading) area.cut_top(kHeading);
+    const RingRoom room{
+        .area = area, .plate = plate, .servers = servers, .spread = 0.4F, .may_be_flat = allows_lines};
     std::vector<Seat> own = seats_in_ring(room, radius);
     if (own.empty() && (allows_lines || servers == 2)) own = seats_in_line(room, radius);
     if (own.empty()) return std::nullopt;

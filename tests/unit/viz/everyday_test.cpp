@@ -126,7 +126,7 @@ TEST_SUITE("everyday") {
     };
     EXPECT(!notice_of(cmd::Share{}).contains("only"));
     for (const char* word : {"session", "markdown", "svg"})
-      EXPECT(notice_of(cmd::Export{word}).contains("only this branch of 3"));
+      EXPECT(notice_of(cmd::Export{word}).contains("only this branch out of 3"));
     EXPECT(!notice_of(cmd::Export{"branches"}).contains("only"));
     REQUIRE(user.app().open("split_brain").ok());
     REQUIRE(user.app().open_text("all.branches.json", file).ok());

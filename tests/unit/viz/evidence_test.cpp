@@ -171,7 +171,8 @@ TEST_SUITE("evidence") {
     screen.app().say("link: server: expected a server of this cluster, as S1, got \"S9\"", true);
     screen.draw(2);
     for (const char* server : {"member.2", "member.4", "member.5"})
-      EXPECT(distance_to(screen.region(server).center(), screen.region("notice")) > 40);
+      EXPECT(distance_to(screen.region(server).center(), screen.region("notice")) >
+             screen.region(server).w / 1.2F + 2);  // the region is three fifths of the shape
   }
 
   TEST_CASE("a healthy leader never says that it has heard nobody") {

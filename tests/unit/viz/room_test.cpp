@@ -66,7 +66,7 @@ TEST_SUITE("the stage in a room") {
       const char* shown;
       const char* absent;
     };
-    const std::vector<Step> steps{{link_to_step("check-quorum", 4), "x=2 acknowledged", "Client waits"},
+    const std::vector<Step> steps{{link_to_step("check-quorum", 4), "Acknowledged", "Client waits"},
                                   {link_to_step("next-and-match", 2), "confirm entry 4", "x=1.4"},
                                   {link_to_step("compaction", 3), "through index 40", "\nsnapshot\n"},
                                   {link_to_step("leader-read", 3) + "&without", "stale read", "readIndex"}};

@@ -226,7 +226,7 @@ TEST_SUITE("the first visit") {
     }
   }
 
-  TEST_CASE("the suggested split moves no server, and leaves a majority that can elect a leader") {
+  TEST_CASE("the suggested split has two sides, and leaves a majority that can elect a leader") {
     for (std::uint64_t crashed = 1; crashed <= 5; ++crashed) {
       CAPTURE(crashed);
       FreePlayer visitor;
@@ -236,19 +236,17 @@ TEST_SUITE("the first visit") {
       visitor.app().seek(4'000'000);
       visitor.app().workbench().selection().moves.has_opened = true;  // or the list would narrow the stage
       visitor.draw(3);
-      const auto seats = [&] {
-        std::vector<Rect> all;
-        for (int id = 1; id <= 5; ++id) all.push_back(visitor.region("member." + std::to_string(id)));
-        return all;
-      };
-      const std::vector<Rect> before = seats();
       REQUIRE(current_leader(visitor.frame()) != nullptr);
       const raft::Term term = current_leader(visitor.frame())->status.hard_state.term;
       visitor.click("try.split");
       visitor.app().seek(9'000'000);
       visitor.draw(4, Screen::kLongPictureS);
       REQUIRE(visitor.frame().islands.size() == 2);
-      EXPECT(seats() == before);
+      for (std::size_t side = 0; side < 2; ++side) {
+        for (const raft::NodeId id : visitor.frame().islands[side])
+          EXPECT(visitor.region("region.box." + std::to_string(side))
+                     .contains(visitor.region("member." + std::to_string(id.value())).center()));
+      }
       EXPECT(current_leader(visitor.frame())->status.hard_state.term > term);
     }
   }

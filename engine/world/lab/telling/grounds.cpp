@@ -180,7 +180,7 @@ ReasonWords words_of(const Grounds& grounds, const sim::Names& names, Person per
       return {text(other, " has already won term ", theirs.term, '.'),
               "Only a leader sends AppendEntries."};
     case Reason::NothingToMatch:
-      return {"The message starts at index 1, so there is no previous entry to check."};
+      return {"At index 1, there is no previous entry to check."};
     case Reason::EntryMatches:
       return {text(form("Its", "Your"), " log matches ", other, "'s through entry ", own.index, '.'),
               "Two logs that have the same term at prevLogIndex are equal up to there."};
