@@ -13,7 +13,6 @@ namespace {
 using CommandKind = sim::Command::Kind;
 
 // Cuts the leader off, with as many of its neighbours in the ring as the other side can spare and still elect a leader.
-// Only neighbours can be walled off without changing seats.
 sim::Command split_off_leader(const Frame& frame) {
   const std::size_t count = frame.members.size();
   const MemberView* leader = current_leader(frame);

@@ -138,21 +138,23 @@ float strength_of_clients(const Stage& stage) {
              : kSteppedBack;
 }
 
-// On the way from the clients, clear of the server's words and log. On a phone the whole way may be behind
-// them, and then it is at their upper edge.
+// On the way from the clients, clear of all labels. On a phone the whole way may be behind the server's words and log,
+// and then it is at their upper edge. REQUIRES: the labels are placed.
 Vec2 place_of_request(const Stage& stage, std::size_t member) {
   const Curve& way = stage.route_from_client(member).curve;
   const StatePlaces& state = stage.states[member];
   const Rect cells = bounds_of(stage.cell_of(member, state.first), stage.cell_of(member, state.last));
-  const Rect touched = stage.client.inset(-kTouchTarget / 2 - 1, -kTouchTarget / 2 - 1);
-  for (const float share : {0.72F, 0.6F, 0.48F, 0.36F, 0.24F, 0.12F}) {
-    const Rect box = box_around(way.at(share), {16, 16});
-    const auto is_near = [&](Vec2 at) { return length(at - box.center()) < stage.radius + 20; };
-    const auto covers = [&](const WaitingStack& stack) { return overlap(stack.box, box); };
-    if (stage.rows ||
-        (!overlap(state.words, box) && std::ranges::none_of(stage.stacks, covers) && !overlap(cells, box) && !touched.contains(box.center()) &&
-         std::none_of(stage.at.begin(), stage.at.end(), is_near)))
-      return box.center();
+  const float reach = stage.ui.narrow() ? kTouchTarget / 2 + 1 : 8;
+  const Rect touched = stage.client.inset(-reach, -reach);
+  // Labels may cover all of a short way, and then it is beside them.
+  for (const auto& [aside, avoids_labels] : {std::pair(0.0F, true), {24.0F, true}, {-24.0F, true}, {48.0F, true}, {-48.0F, true}, {0.0F, false}}) {
+    for (const float share : {0.72F, 0.6F, 0.48F, 0.36F, 0.24F, 0.12F}) {
+      const Rect box = box_around(way.at(share) + left_of(normalised(way.to - way.from)) * aside, {16, 16});
+      const auto is_near = [&](Vec2 at) { return length(at - box.center()) < stage.radius + 20; };
+      if (stage.rows || (!overlap(state.words, box) && !overlap(cells, box) && !touched.contains(box.center()) &&
+                         std::ranges::none_of(stage.at, is_near) && (!avoids_labels || stage.placer.is_free(box))))
+        return box.center();
+    }
   }
   const Vec2 at{way.at(0.72F).x, bounds_of(state.words, cells).y - 8};
   return touched.contains(at) ? Vec2{touched.right(), at.y} : at;
@@ -198,7 +200,7 @@ void lay_out_requests(Stage& stage) {
   for (std::size_t member = 0; member < stage.at.size(); ++member) {
     const raft::NodeId id = stage.frame.members[member].id;
     if (!asked[member]) continue;
-    RequestMark mark{member, nullptr, 0, place_of_request(stage, member)};
+    RequestMark mark{member, nullptr, 0, {}};
     for (const RequestView& request : stage.frame.requests) {
       if (!waits_for(request, id)) continue;
       ++mark.count;
@@ -211,6 +213,10 @@ void lay_out_requests(Stage& stage) {
       stage.placer.reserve(stage.route_from_client(member).curve.points(0.6F, 0.85F),
                            kCostOfCoveringRequest);
   }
+}
+
+void place_requests(Stage& stage) {
+  for (RequestMark& mark : stage.asked) mark.at = place_of_request(stage, mark.member);
 }
 
 void choose_mark(const Stage& stage, const RequestMark& mark) {

@@ -56,7 +56,7 @@ void draw_row_servers(const Stage& logs) {
     const Faded faded(logs.ui, logs.strength_of(member));
     const ServerShape shape = shape_of(member, own_standing(logs.frame.configuration, member));
     const Words name = server_name(logs.frame, member.id);
-    if (logs.radius < 11) {
+    if (logs.radius < 12) {
       const Pen pen = logs.ui.semibold(logs.matrix.text_size(), logs.ui.theme().text);
       draw_text(logs.ui.list(), pen, logs.at[i], fitted(pen, name, 40), Align::Center);
       continue;
@@ -115,6 +115,7 @@ void draw_logs_beside(const Stage& logs) {
   Ui& ui = logs.ui;
   const Rect& area = logs.area;
   ui.region("stage.logs", area);
+  draw_sides_of_logs(logs);
   fill(ui.list(), {area.x, area.y + 16, 1, area.h - 32}, ink(ui.theme().line));
   if (logs.add_server.empty() || logs.add_server.x > area.x + 70)
     draw_text(ui.list(), ui.semibold(logs.font, ui.theme().text), {area.x + 18, area.y + 26}, "Logs");
@@ -129,7 +130,6 @@ void draw_logs_beside(const Stage& logs) {
   if (logs.matrix.last >= logs.matrix.first && logs.selection.guide.has_few_controls && !logs.shows_disks &&
       logs.switcher.empty())
     draw_entry_signs(ui, {area.x + 70, area.y + 14, area.w - 78, 24});
-  draw_sides_of_logs(logs);
   draw_rows(logs);
   draw_missing_entries(logs);
   draw_row_servers(logs);

@@ -437,6 +437,7 @@ float end_of_way(const MessageView& message, const Route& route);
 
 // clients.cpp
 void lay_out_requests(Stage& stage);
+void place_requests(Stage& stage);  // REQUIRES: the labels are placed.
 void draw_requests(const Stage& stage, const Hovered& hovered);
 void lay_out_travelling_request(Stage& stage);  // REQUIRES: the labels are placed.
 void draw_travelling_request(const Stage& stage);

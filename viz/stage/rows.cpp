@@ -154,13 +154,14 @@ void arrange_rows(Stage& stage) {
   const float gap = std::min(16.0F, rest.h * 0.1F / std::max(1.0F, borders));
   const float above = measure_rows(stage, {rest.x, rest.y, rest.w, rest.h - gap * borders}, matrix);
   if (is_half) group_rows(stage, gap);
-  stage.plain_radius = std::floor(std::clamp(
-      stage.is_in_hall() && !is_half ? matrix.pitch * 0.37F
-                                     : std::min(matrix.pitch * 0.34F, (matrix.row + above) * 0.6F),
-      6.0F,
-      is_wide   ? 32 * scale
-      : is_half ? 19 * scale
-                : 17));
+  stage.plain_radius = std::floor(
+      std::clamp(stage.is_in_hall() && !is_half
+                     ? matrix.pitch * 0.37F
+                     : std::min(matrix.pitch * 0.34F, (matrix.row + above) * (is_half ? 0.5F : 0.6F)),
+                 6.0F,
+                 is_wide   ? 32 * scale
+                 : is_half ? 19 * scale
+                           : 17));
   const float words = is_wide ? (matrix.pitch < 2 * kWordsLine * scale ? 190.0F : 8.2F * stage.font) : 0;
   const float server = std::max(2 * outer_radius(stage.plain_radius), 24.0F);
   matrix.names = matrix.lane + server + words + 10;

@@ -27,6 +27,7 @@ Stage lay_out_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   // also come before the callouts.
   const Priority on_phone = frame.waiting.is_by_hand ? Priority::Tally : Priority::Note;
   stage.placer.place(ui.narrow() ? on_phone : Priority::Corner, [&] { settle_waiting(stage); });
+  place_requests(stage);
   lay_out_cargo(stage);
   lay_out_travelling_request(stage);
   std::vector<std::string_view>& dropped = ui.kept<DroppedLabels>().names;

@@ -10,6 +10,8 @@
 #include <optional>
 #include <set>
 
+#include "base/prng.h"
+#include "base/text.h"
 #include "classroom/catalog/library.h"
 #include "course.h"
 #include "manual_runner.h"
@@ -418,6 +420,33 @@ TEST_SUITE("overlap") {
         if (view > 0)
           screen.check("scenario " + name, kViews.at(1 + (view + name.size()) % (kViews.size() - 1)));
       }
+    }
+  }
+
+  TEST_CASE("random moments of up to seven servers, in random partitions" *
+            doctest::skip(std::getenv("RAFTARIUM_OVERLAP") != nullptr)) {
+    const test::Seeds seeds = test::seeds_of("RAFTARIUM_MOMENTS", {1, test::sized(2, 12, 100)});
+    for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
+      base::Prng prng(seed);
+      const auto servers = static_cast<int>(prng.between(2, 7));
+      std::array<std::string, 3> sides{R"("S1")"};
+      for (int id = 2; id <= servers; ++id) {
+        std::string& side =
+            sides.at(static_cast<std::size_t>(id == 2 ? 1 : prng.between(0, seed % 4 == 0 ? 2 : 1)));
+        side += base::text(side.empty() ? "" : ",", "\"S", id, '"');
+      }
+      Proofreader reader;
+      const std::string scenario =
+          base::text(R"({"raftarium": 8, "title": "Sides", "duration": "3s", "seed": )", seed,
+                     R"(, "cluster": {"members": )", servers,
+                     R"(}, "actions": [{"at": "450ms", "do": "put", "key": "x", "value": "1"},
+          {"at": "600ms", "do": "partition", "groups": [[)",
+                     sides[0], "],[", sides[1], sides[2].empty() ? "" : "],[", sides[2], R"(]]},
+          {"at": "620ms", "do": "put", "key": "x", "value": "2"}, {"at": "1600ms", "do": "heal_all"}]})");
+      REQUIRE(reader.app().open_text("sides.json", scenario).ok());
+      reader.app().set_playing(false);
+      reader.go_to(static_cast<std::int64_t>(prng.between(400'000, 2'000'000)));
+      reader.check(base::text("seed ", seed));
     }
   }
 

@@ -214,6 +214,7 @@ TEST_SUITE("touch") {
     const Vec2 to = mix(at(2), at(3), 0.5F);
     telephone.drag({mix(middle, from, 1.4F), from, mix(from, to, 0.5F), to, mix(middle, to, 1.2F)});
     REQUIRE(telephone.frame().islands.size() == 2);
+    telephone.finish_gliding();
     const Vec2 cut = telephone.region("cut.0").center();
     // Taps on a circle around a point of the cut. In any direction, most taps are close enough.
     int healed = 0;
@@ -225,6 +226,7 @@ TEST_SUITE("touch") {
       if (telephone.frame().islands.size() > 1) continue;
       ++healed;
       telephone.key(ImGuiKey_U);
+      telephone.finish_gliding();
       REQUIRE(telephone.frame().islands.size() == 2);
     }
     EXPECT(healed >= 11);
