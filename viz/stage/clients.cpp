@@ -147,7 +147,7 @@ Vec2 place_of_request(const Stage& stage, std::size_t member) {
   const float reach = stage.ui.narrow() ? kTouchTarget / 2 + 1 : 8;
   const Rect touched = stage.client.inset(-reach, -reach);
   // Labels may cover all of a short way, and then it is beside them.
-  for (const auto& [aside, avoids_labels] : {std::pair(0.0F, true), {24.0F, true}, {-24.0F, true}, {48.0F, true}, {-48.0F, true}, {0.0F, false}}) {
+  for (const auto& [aside, avoids_labels] : {std::pair(0.0F, true), {24.0F, true}, {-24.0F, true},  {0.0F, false}}) {
     for (const float share : {0.72F, 0.6F, 0.48F, 0.36F, 0.24F, 0.12F}) {
       const Rect box = box_around(way.at(share) + left_of(normalised(way.to - way.from)) * aside, {16, 16});
       const auto is_near = [&](Vec2 at) { return length(at - box.center()) < stage.radius + 20; };

@@ -13,6 +13,7 @@ constexpr float kWordsOnly = 30;  // height of a plate
 constexpr float kMinWidthWithNotes = 180;
 constexpr float kMinHeightWithHeading = 150;
 constexpr float kHeading = 20;
+constexpr float kClientWidth = 150;
 
 // A box's share of a row's width, or of the height. `lean`: how much more a large side gets, from 0 to 1.
 float weight_of(std::size_t servers, float lean) { return 1 + lean * static_cast<float>(servers - 1); }
@@ -56,7 +57,12 @@ std::optional<std::vector<Seat>> seats_in_boxes(const std::vector<Rect>& boxes,
     if (area.h >= kMinHeightWithHeading) area.cut_top(kHeading);
     const RingRoom room{
         .area = area, .plate = plate, .servers = servers, .spread = 0.4F, .may_be_flat = allows_lines};
-    std::vector<Seat> own = seats_in_ring(room, radius);
+    // Right below the clients, an arrow from them would be too short for its label.
+    RingRoom aside = room;
+    if (box == 0 && servers <= 2 && area.w > 2 * area.h)
+      aside.area.cut_left(std::min(area.w * 0.3F, kClientWidth));
+    std::vector<Seat> own = seats_in_ring(aside, radius);
+    if (own.empty() && aside != room) own = seats_in_ring(room, radius);
     if (own.empty() && (allows_lines || servers == 2)) own = seats_in_line(room, radius);
     if (own.empty()) return std::nullopt;
     for (std::size_t i = 0, next = 0; i < side.size(); ++i) {
