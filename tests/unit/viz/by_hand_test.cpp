@@ -481,7 +481,8 @@ TEST_SUITE("by hand") {
       EXPECT_FALSE(lecturer.has(ignores));
       lecturer.deliver(1, 2);
       lecturer.expect_said(
-          "{2} would vote for {1}. Their logs are equally up to date. While paused, a silent leader is treated as timed out.");
+          "{2} would vote for {1}. Their logs are equally up to date. "
+          "While paused, a silent leader is treated as timed out.");
     }
   }
 
