@@ -379,7 +379,7 @@ TEST_SUITE("list of moves") {
     teacher.push("retry");
     teacher.push("deliver_all");
     teacher.at_server(2, "crash");
-    EXPECT(teacher.sentence_in("stage").contains("x=1 acknowledged"));
+    EXPECT(teacher.sentence_in("stage").contains("Acknowledged x=1"));
   }
 
   TEST_CASE("the last heartbeat of a crashed leader waits") {
