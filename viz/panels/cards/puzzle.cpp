@@ -98,7 +98,7 @@ Words invitation_to(const lab::Moves& possible, const DockRoom& room) {
   return Words(room.ui.narrow() ? "Tap " : "Click ") + what;
 }
 
-enum class Chip : std::uint8_t { Made, Failed, Next, Later };
+enum class MoveChip : std::uint8_t { Made, Failed, Next, Later };
 
 float height_of_chip(const DockRoom& room) {
   return room.ui.narrow() ? kTouchTarget : room.selection.presenting ? 32 : 38;
@@ -109,13 +109,14 @@ std::size_t moves_in_sight(const Column& column) {
 }
 
 // `widest`: px of width for its words.
-Rect add_chip(Chip chip, std::size_t number, std::string_view label, ChipFlow& flow, float widest = 400) {
+Rect add_chip(MoveChip chip, std::size_t number, std::string_view label, ChipFlow& flow,
+              float widest = 400) {
   Ui& ui = flow.column.ui;
   const Theme& theme = ui.theme();
-  const bool is_made = chip == Chip::Made || chip == Chip::Failed;
-  const Pen pen = ui.medium(type::kBody + 1, is_made              ? theme.text
-                                             : chip == Chip::Next ? theme.accent
-                                                                  : theme.muted);
+  const bool is_made = chip == MoveChip::Made || chip == MoveChip::Failed;
+  const Pen pen = ui.medium(type::kBody + 1, is_made                  ? theme.text
+                                             : chip == MoveChip::Next ? theme.accent
+                                                                      : theme.muted);
   const Rect box = flow.next(std::min(widest, text_width(pen, label)) + 52);
   if (!flow.column.draws) return box;
   if (is_made) {
@@ -124,9 +125,9 @@ Rect add_chip(Chip chip, std::size_t number, std::string_view label, ChipFlow& f
     ui.read("Move " + digits(number) + ": " + Words(label));
   }
   outline(ui.list(), box,
-          ink(chip == Chip::Failed ? theme.warning
-              : chip == Chip::Next ? theme.accent
-                                   : theme.line),
+          ink(chip == MoveChip::Failed ? theme.warning
+              : chip == MoveChip::Next ? theme.accent
+                                       : theme.line),
           box.h / 2);
   draw_text(ui.list(), ui.medium(type::kBody, theme.muted), {box.x + 18, box.center().y}, digits(number),
             Align::Center);
@@ -153,10 +154,10 @@ void lay_out_exercise_moves(const DockRoom& room, Column& column) {
   const std::size_t in_sight = std::min<std::size_t>(made.size(), column.width >= 540 ? 2 : 1);
   ChipFlow flow{column, height_of_chip(room)};
   for (std::size_t i = made.size() - in_sight; i < made.size(); ++i)
-    add_chip(Chip::Made, i + 1, made[i], flow,
+    add_chip(MoveChip::Made, i + 1, made[i], flow,
              (column.width - room_for_next) / static_cast<float>(in_sight) - 60);
   if (!room.chrome.card->goals.back().reached)
-    add_chip(Chip::Later, made.size() + 1, may_cut ? "Click a server, or draw a cut" : "Click a server",
+    add_chip(MoveChip::Later, made.size() + 1, may_cut ? "Click a server, or draw a cut" : "Click a server",
              flow);
   flow.end_line();
 }
@@ -232,17 +233,17 @@ void lay_out_moves(const DockRoom& room, Column& column) {
   // Until it is won, the open board shows only its last moves.
   for (std::size_t i = puzzle.is_open && !puzzle.has_won ? made - std::min(made, in_sight) : 0; i < made;
        ++i)
-    add_chip(puzzle.has_failed ? Chip::Failed : Chip::Made, i + 1, puzzle.made[i].label(room.frame.names),
-             flow);
+    add_chip(puzzle.has_failed ? MoveChip::Failed : MoveChip::Made, i + 1,
+             puzzle.made[i].label(room.frame.names), flow);
   if (!possible.empty()) {
-    const Rect box = add_chip(Chip::Next, made + 1, invitation_to(possible, room), flow);
+    const Rect box = add_chip(MoveChip::Next, made + 1, invitation_to(possible, room), flow);
     if (press_next_chip(ui, box,
                         digits(made + 1) + (puzzle.is_open ? Words() : " of " + digits(puzzle.par)),
                         was_listed))
       listed = was_listed ? 0 : card.id;
   }
   for (std::size_t i = made + (possible.empty() ? 0 : 1); i < puzzle.par; ++i)
-    add_chip(Chip::Later, i + 1, "…", flow);
+    add_chip(MoveChip::Later, i + 1, "…", flow);
   flow.end_line();
   if (listed != card.id || possible.empty()) return;
   flow.height = ui.narrow() ? kTouchTarget : 30;
