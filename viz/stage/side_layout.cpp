@@ -9,7 +9,7 @@ namespace raftarium::viz {
 namespace {
 
 // In px.
-constexpr float kWordsOnly = 30;  // height of a plate
+constexpr float kLowPlate = 30;  // height of a plate
 constexpr float kMinWidthWithNotes = 180;
 constexpr float kMinHeightWithHeading = 150;
 constexpr float kHeading = 20;
@@ -52,7 +52,7 @@ std::optional<std::vector<Seat>> seats_in_boxes(const std::vector<Rect>& boxes,
   for (std::size_t box = 0; box < boxes.size(); ++box) {
     const auto servers = static_cast<std::size_t>(std::ranges::count(side, static_cast<int>(box)));
     // A tally beside a server needs width, and a high box keeps a line free for its count.
-    if (plate.y > kWordsOnly && boxes[box].w < kMinWidthWithNotes) return std::nullopt;
+    if (plate.y > kLowPlate && boxes[box].w < kMinWidthWithNotes) return std::nullopt;
     Rect area = boxes[box];
     if (area.h >= kMinHeightWithHeading) area.cut_top(kHeading);
     const RingRoom room{
