@@ -108,11 +108,11 @@ std::uint64_t next_under(const Stage& stage, const MessageView& message) {
     return stage.message_at.at(static_cast<std::size_t>(&one - all.data()));
   };
   const auto here = [&](const MessageView& other) { return length(on_link(other) - on_link(message)) < 1; };
-  const auto selected = std::find_if(all.begin(), all.end(),
-                                     [&](const MessageView& m) { return m.id == stage.selection.message; });
+  const auto selected =
+      std::ranges::find_if(all, [&](const MessageView& m) { return m.id == stage.selection.message; });
   if (selected == all.end() || !here(*selected)) return message.id;
   const auto next = std::find_if(selected + 1, all.end(), here);
-  return next != all.end() ? next->id : std::find_if(all.begin(), all.end(), here)->id;
+  return next != all.end() ? next->id : std::ranges::find_if(all, here)->id;
 }
 
 void click(const Stage& stage, const Stage* logs, const Hovered& hovered, CommandSink& commands) {
@@ -123,11 +123,10 @@ void click(const Stage& stage, const Stage* logs, const Hovered& hovered, Comman
   stage.kept.client_message.reset();
   // A click that closes a server's buttons must not cut a link that it happens to hit.
   const bool only_closes = !stage.offers.empty() && hovered.link_end != nullptr;
-  if (logs != nullptr && logs->area.contains(vec(ImGui::GetIO().MousePos))) {
-    click_on_logs_beside(*logs);
-  } else if (only_closes) {
-    selection.clear();
-  } else if (hovered.member != SIZE_MAX) {
+  if (logs != nullptr && logs->area.contains(vec(ImGui::GetIO().MousePos)))
+    return click_on_logs_beside(*logs);
+  if (only_closes) return selection.clear();
+  if (hovered.member != SIZE_MAX) {
     selection.select(stage.frame.members[hovered.member].id);
     selection.stage.offers_for = selection.subject();
   } else if (const MessageView* message =
@@ -368,9 +367,8 @@ bool aims_at_message(const Stage& stage, Vec2 pointer) {
   constexpr double kRestS = 0.8;
   double& rests_s = stage.kept.pointer_rests_s;
   rests_s = vec(ImGui::GetIO().MouseDelta) == Vec2{} ? rests_s + stage.ui.real_s() : 0;
-  return rests_s < kRestS && std::any_of(
-                                 stage.message_at.begin(), stage.message_at.end(),
-                                 [&](Vec2 at) { return length(at - pointer) < kNear; });
+  return rests_s < kRestS &&
+         std::ranges::any_of(stage.message_at, [&](Vec2 at) { return length(at - pointer) < kNear; });
 }
 
 }  // namespace
