@@ -10,7 +10,7 @@ CPP_SINCE = "77d798a"
 # shellcheck and mypy check files that were added after this release.
 SCRIPTS_SINCE = "e25f666d"
 # The suite tidy-new checks files whose code has changed since this commit. It has passed that suite itself.
-LINTED_UP_TO = "e475e19a"
+LINTED_UP_TO = "e8f5d1a7"
 # The suite lint fails if tidy-new has more files than this, because each costs every run of CI about three seconds.
 MAX_BACKLOG = 100
 
