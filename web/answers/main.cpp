@@ -134,7 +134,7 @@ bool has_picture(const lab::AnswerRunSpec& spec, std::size_t number, std::size_t
   if (!spec.has_choice || number == spec.usual) return step >= variant.shared;
   std::size_t deciding = variant.shared;
   for (std::size_t i = variant.shared; i + 1 < variant.steps.size(); ++i) {
-    if (variant.steps[i].server != raft::kNone) deciding = i;
+    if (variant.steps[i].until.server != raft::kNone) deciding = i;
   }
   return step == deciding || step + 1 == variant.steps.size();
 }
